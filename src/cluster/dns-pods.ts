@@ -20,8 +20,9 @@ import type { NameQuery, NameReply } from './name-messages.ts'
 const CACHE_MICROS: Micros = 30 * SECOND
 /** The time that resolvers outside need. */
 const OUTSIDE_MICROS = { least: 5 * MILLISECOND, most: 50 * MILLISECOND } as const
-/** Every name outside leads there; a block kept for documentation. */
+/** Every name outside with a dot leads there; a block kept for documentation. */
 const OUTSIDE_ADDRESS = '198.51.100.1'
+const NO_SUCH_NAME: NameRecords = { code: 'NXDOMAIN', addresses: [] }
 /** Small datagrams that fit into Linux's default receive buffer of 208 KiB, roughly. */
 const SOCKET_QUERIES = 256
 const CLUSTER = /(^|\.)cluster\.local$/
@@ -95,7 +96,9 @@ export class DnsPods implements TimerTarget {
     if (asked === undefined) return
     this.#forwarded.delete(forwarded)
     const { from, query, pod } = asked
-    const records = recordsFor(query, { code: 'NOERROR', addresses: [OUTSIDE_ADDRESS] })
+    // A name without a dot would be a top-level domain, which has no address.
+    const exists = query.name.includes('.')
+    const records = recordsFor(query, exists ? { code: 'NOERROR', addresses: [OUTSIDE_ADDRESS] } : NO_SUCH_NAME)
     this.#cacheOf(pod).set(questionOf(query), records, out.now)
     if (this.#place.runtime().accept(query.podIp, DNS_PORT, query.protocol) === 'accepted')
       reply(from, query.id, records, out)

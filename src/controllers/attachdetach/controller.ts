@@ -13,6 +13,7 @@ import {
   must,
   patch,
   remove,
+  resultOf,
   type Script,
   unwrapped,
 } from '../../client/index.ts'
@@ -200,6 +201,8 @@ export class AttachDetachController implements Controller, TimerTarget {
       const made = objects[index] as VolumeAttachment
       if (isSuccess(answer)) this.#made.set(made.metadata.name, answer.body as VolumeAttachment)
     })
+    // An attachment that exists already wakes the controller when the cache shows it. Any other failure needs another pass.
+    for (const answer of answers) if (answer.code !== 409) must(resultOf(answer))
   }
 
   /** Takes the volume off the node's list first, so that its kubelet mounts it no more, then makes sure that it is not in use. */

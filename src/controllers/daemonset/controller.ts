@@ -277,7 +277,8 @@ export class DaemonSetController implements Controller {
       const live = must(yield* get('daemonsets', namespace, name))
       answer = yield* call(updateRequest('daemonsets', { ...live, status: { ...live.status, ...status } }, 'status'))
     }
-    this.#written?.note(key, must(resultOf<DaemonSet>(answer)))
+    const written = must(resultOf<DaemonSet>(answer))
+    this.#written?.note(key, written)
   }
 
   #tell(set: DaemonSet, type: CoreEvent['type'], reason: string, message: string): void {

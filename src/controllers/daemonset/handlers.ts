@@ -42,14 +42,20 @@ export class NodeHandler implements Handler<Node> {
     this.#context = context
   }
 
+  /** A machine that takes the place of another of its name may find a pod there, and counts in the status all the same. */
   onAdd(node: Node, _isInitial: boolean, out: Out): void {
+    this.#look(node, true, out)
+  }
+
+  #look(node: Node, isNew: boolean, out: Out): void {
     const { informers, decisions } = this.#context
     const owners = new Set(informers.pods.byIndex(BY_NODE, node.metadata.name).map((pod) => controllerOf(pod)?.uid))
     for (const set of informers.daemonsets.list()) {
       const { runs, stays } = eligibilityOf(set.spec.template.spec, node)
       const misscheduled = set.status?.numberMisscheduled ?? 0
       const hasPod = owners.has(set.metadata.uid)
-      if (decisions.daemonSetMindsNode({ runs, stays, hasPod, misscheduled })) this.#queue.enqueue(keyOf(set), out)
+      if ((isNew && runs) || decisions.daemonSetMindsNode({ runs, stays, hasPod, misscheduled }))
+        this.#queue.enqueue(keyOf(set), out)
     }
   }
 
@@ -57,6 +63,6 @@ export class NodeHandler implements Handler<Node> {
     const isAlike =
       sameValue(before.metadata.labels ?? {}, node.metadata.labels ?? {}) &&
       sameValue(before.spec.taints ?? [], node.spec.taints ?? [])
-    if (!isAlike) this.onAdd(node, false, out)
+    if (!isAlike) this.#look(node, false, out)
   }
 }

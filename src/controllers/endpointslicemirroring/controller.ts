@@ -1,13 +1,23 @@
 /**
  * Mirrors hand-made Endpoints to EndpointSlices, which alone are read by kube-proxy, DNS and edges. Models kubernetes
- * pkg/controller/endpointslicemirroring, v1.34. Simplified: a slice that a stale cache made it create twice is deleted by the next sync.
+ * pkg/controller/endpointslicemirroring, v1.34.
  */
-import { type ControllerLoop, create, type Handler, must, remove, type Script, update } from '../../client/index.ts'
+import {
+  type ControllerLoop,
+  create,
+  type Handler,
+  must,
+  remove,
+  type Script,
+  ScriptError,
+  update,
+} from '../../client/index.ts'
 import type { Out } from '../../kernel/index.ts'
 import { type EndpointSlice, type KubeObject, keyOf, sameValue } from '../../objects/index.ts'
 import type { Controller, ControllerContext } from '../context.ts'
 import { portsKey } from '../endpointslice/endpoints.ts'
 import { MANAGED_BY_LABEL } from '../endpointslice/slices.ts'
+import { SliceTracker } from '../endpointslice/tracker.ts'
 import { BY_SERVICE, serviceKeyOf } from '../indexes.ts'
 import { isMirrored, MIRRORED_BY, mirrorsOf } from './slices.ts'
 
@@ -19,6 +29,7 @@ export class EndpointSliceMirroringController implements Controller {
   readonly name = NAME
   readonly #context: ControllerContext
   readonly #loop: ControllerLoop
+  readonly #tracker = new SliceTracker()
 
   constructor(context: ControllerContext) {
     this.#context = context
@@ -26,7 +37,14 @@ export class EndpointSliceMirroringController implements Controller {
     const { services, endpointslices, endpoints } = context.informers
     services.addHandler(this.#waking(keyOf))
     endpoints.addHandler(this.#waking(keyOf))
-    endpointslices.addHandler(this.#waking<EndpointSlice>(serviceKeyOf))
+    const waking = this.#waking<EndpointSlice>(serviceKeyOf)
+    endpointslices.addHandler({
+      ...waking,
+      onDelete: (deleted, out) => {
+        this.#tracker.deletionSeen('tombstone' in deleted ? deleted.object : deleted)
+        waking.onDelete?.(deleted, out)
+      },
+    })
   }
 
   start(out: Out): void {
@@ -63,7 +81,12 @@ export class EndpointSliceMirroringController implements Controller {
   }
 
   *#sync(key: string): Script {
-    const left = new Set(this.#mirrors(key))
+    const mirrors = this.#mirrors(key)
+    const service = this.#context.informers.services.get(key)
+    if (service === undefined) this.#tracker.forgetService(key)
+    else if (this.#tracker.isStale(key, service.metadata.uid, mirrors))
+      throw new ScriptError('EndpointSlice informer cache is out of date')
+    const left = new Set(mirrors)
     for (const slice of this.#wanted(key)) {
       const { labels, annotations, ownerReferences } = slice.metadata
       const before = [...left].find(
@@ -71,7 +94,7 @@ export class EndpointSliceMirroringController implements Controller {
           portsKey(one.ports) === portsKey(slice.ports) && sameValue(one.metadata.ownerReferences, ownerReferences),
       )
       if (before === undefined) {
-        must(yield* create('endpointslices', slice))
+        this.#tracker.wrote(must(yield* create('endpointslices', slice)))
         continue
       }
       left.delete(before)

@@ -4,10 +4,11 @@
  */
 import {
   type ControllerLoop,
+  call,
   type Handler,
   must,
-  patch,
   remove,
+  resultOf,
   type Script,
   type Tombstone,
 } from '../../client/index.ts'
@@ -98,8 +99,13 @@ export class TaintEvictionController implements Controller {
     const stamp = timestamp(this.#context.out.wall)
     const message = 'Taint manager: deleting due to NoExecute taint'
     const condition = { type: 'DisruptionTarget', status: 'True', reason: 'DeletionByTaintManager', message } as const
-    const conditions = withCondition(pod.status?.conditions, condition, stamp)
-    const marked = yield* patch('pods', namespace, name, { metadata: { uid }, status: { conditions } }, 'status')
+    // The patch has this one condition: the cache may show the others as they were long ago.
+    const conditions = withCondition(pod.status?.conditions, condition, stamp).filter(
+      ({ type }) => type === condition.type,
+    )
+    const patch = { metadata: { uid }, status: { conditions } }
+    const target = { resource: 'pods', subresource: 'status', namespace, name } as const
+    const marked = resultOf(yield* call({ verb: 'patch', type: 'strategic', ...target, patch }))
     if (!marked.ok && marked.code === 404) return
     must(marked)
     const grace = this.#context.decisions.evictionGraceSeconds()

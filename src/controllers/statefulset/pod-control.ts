@@ -142,7 +142,7 @@ export class PodControl {
   /** Gives a pod the labels and volumes of its ordinal, and its claims their owners. */
   *#repair(set: StatefulSet, pod: Pod): Script<ScriptError | undefined> {
     const { pods } = this.#context.informers
-    const failure = (yield* this.#makeClaims(set, [pod])).get(pod)
+    const failure = hasIdentity(set, pod) ? undefined : (yield* this.#makeClaims(set, [pod])).get(pod)
     if (failure !== undefined) {
       this.#tell(set, 'update', pod, failure)
       return new ScriptError(failure)
