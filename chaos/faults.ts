@@ -21,6 +21,7 @@ import {
 } from './faults/containers.ts'
 import { crashAtVote } from './faults/crash-at-vote.ts'
 import { crashLoop } from './faults/crash-loop.ts'
+import { failingRequests } from './faults/failing-requests.ts'
 import { nodeShutdown, outOfService, spotInterruption } from './faults/leaving-nodes.ts'
 import { lostContact } from './faults/lost-contact.ts'
 import { crashAfterMemberChange, cutOffMembers } from './faults/members.ts'
@@ -92,6 +93,7 @@ export const FAULTS: readonly FaultKind[] = [
   outOfService,
   unknownContainer,
   crashAtCreate,
+  failingRequests,
 ]
 
 /** Adds every built-in kind of fault. */

@@ -1,4 +1,4 @@
-/** Planted mistakes of one kind: components never read a certain setting, so for them the object is as if it lacked it. */
+/** Planted mistakes in which the components never read a certain setting of an object, or read it wrongly. */
 import type { KubeObject } from '../src/objects/index.ts'
 import type { Defect } from '../src/trial/scenario/registry.ts'
 
@@ -7,6 +7,14 @@ type Members = Readonly<Record<string, unknown>>
 /** `path`: `spec.containers.lifecycle`, through lists too. */
 export function ignoring(kinds: readonly string[], path: string): Defect['decisions'] {
   const names = path.split('.')
+  return misreading(kinds, (object) => without(object, names) as KubeObject)
+}
+
+/** The components see each object of these kinds as `change` returns it. */
+export function misreading<T extends KubeObject>(
+  kinds: readonly string[],
+  change: (object: T) => T,
+): Defect['decisions'] {
   const known = new WeakMap<KubeObject, KubeObject>()
   return {
     client: {
@@ -14,7 +22,7 @@ export function ignoring(kinds: readonly string[], path: string): Defect['decisi
         if (!kinds.includes(object.kind)) return object
         const before = known.get(object)
         if (before !== undefined) return before
-        const read = without(object, names) as KubeObject
+        const read = change(object as T)
         known.set(object, read)
         return read
       },

@@ -11,6 +11,7 @@ import { noFalseConflict, noLostUpdate } from './api/updates.ts'
 import { autoscalerRests, autoscalerWaitsForMetrics, autoscalerWithinBounds } from './controllers/autoscalers.ts'
 import { availableIsProven, oldSetsGo } from './controllers/availability.ts'
 import { budgetHolds } from './controllers/budgets.ts'
+import { cascadesFollowTheirPolicy } from './controllers/cascades.ts'
 import { ownedIsNotCollected } from './controllers/collected.ts'
 import { forbidRunsAlone, runsAsScheduled } from './controllers/cronjobs.ts'
 import { definitionsGoLast } from './controllers/custom-kinds.ts'
@@ -18,10 +19,13 @@ import { daemonBackoff } from './controllers/daemon-backoff.ts'
 import { daemonUnavailability, oneDaemonPod } from './controllers/daemons.ts'
 import { dependentsGo } from './controllers/dependents.ts'
 import { finishedJobsExpire } from './controllers/expired-jobs.ts'
+import { jobsKeepTheirLimits } from './controllers/job-limits.ts'
 import { jobCountsOnce, jobNeverTooManyPods } from './controllers/jobs.ts'
+import { healthyPodsStay } from './controllers/needless.ts'
 import { noMassEviction, silentNodesPodsNotReady } from './controllers/nodes.ts'
 import { pausedStandsStill } from './controllers/paused.ts'
 import { quotaHolds } from './controllers/quotas.ts'
+import { recreateRunsOneVersion } from './controllers/recreate.ts'
 import { neverTooManyPods } from './controllers/replicas.ts'
 import { surgeBound, unavailabilityBound } from './controllers/rollout.ts'
 import { brokenPodStays, brokenPodsAreReplaced } from './controllers/stateful-broken.ts'
@@ -44,9 +48,11 @@ import { containersAreAsSpecified, containersAreProbed, hooksRun } from './kubel
 import { initContainersFirst, noStartAfterTheEnd, oneNodePerPod } from './kubelet/containers.ts'
 import { crashesBackOff } from './kubelet/crash-back-off.ts'
 import { phaseFollowsExits } from './kubelet/end-of-pods.ts'
+import { statusMovesForward } from './kubelet/forward.ts'
 import { NODE_PROPERTIES } from './kubelet/node-properties.ts'
 import { fittingPodIsNotRejected, terminalPodHasStopped } from './kubelet/over.ts'
 import { phaseIsFinal, readinessAddsUp, terminalIsNotReady } from './kubelet/phase.ts'
+import { containersStopForAReason, podsEndInTime } from './kubelet/reasons.ts'
 import { endedContainersRunAgain } from './kubelet/run-again.ts'
 import { shutdownKeepsItsOrder, shutdownTakesNoPods } from './kubelet/shutdown.ts'
 import { readinessIsTrue, statusIsTrue } from './kubelet/status-is-true.ts'
@@ -63,6 +69,7 @@ import { policiesHold } from './network/policies.ts'
 import { proxyModesAgree, proxyRulesFollowTheApi } from './network/proxy-rules.ts'
 import { everyEndpointServes, steadyServiceAnswers } from './network/steady-services.ts'
 import { clientsStick } from './network/sticky-clients.ts'
+import { noPacketToUnreadyPod } from './network/unready-pods.ts'
 import { staysInItsZone } from './network/zones.ts'
 import { leaderNotDisrupted } from './raft/disruption.ts'
 import { oneLeaderPerTerm, oneVotePerTerm } from './raft/elections.ts'
@@ -76,6 +83,7 @@ import { fittingPodIsPlaced } from './scheduler/placed.ts'
 import { preemptionSparesBudgets } from './scheduler/preemption.ts'
 import { snapshotIsCurrent } from './scheduler/snapshot.ts'
 import { spreadHolds } from './scheduler/spread.ts'
+import { statusesAreTrue } from './statuses/statuses-are-true.ts'
 import { boundInPairs, claimedVolumesKept } from './storage/bindings.ts'
 import { claimedPodsStart } from './storage/claimed-pods.ts'
 import { unusedDisksAreDetached } from './storage/detached-disks.ts'
@@ -93,6 +101,8 @@ import { requestsSurvive } from './system/requests-survive.ts'
 import { rolloutLosesNothing, rolloutWithoutPreStopLoses } from './system/rollout-traffic.ts'
 import { serviceIsNotSilent } from './system/service-silence.ts'
 import { stepsTakeEffect } from './system/steps-take-effect.ts'
+import { endEqualsTwin } from './system/twin.ts'
+import { noBusyLoop, workGoesOn } from './system/work-goes-on.ts'
 import { workloadsReachTheirSize } from './system/workloads-reach-their-size.ts'
 
 export const PROPERTIES: readonly PropertyDefinition[] = [
@@ -226,6 +236,18 @@ export const PROPERTIES: readonly PropertyDefinition[] = [
   requestsAreAnswered,
   shutdownTakesNoPods,
   shutdownKeepsItsOrder,
+  noPacketToUnreadyPod,
+  containersStopForAReason,
+  podsEndInTime,
+  statusMovesForward,
+  healthyPodsStay,
+  cascadesFollowTheirPolicy,
+  recreateRunsOneVersion,
+  jobsKeepTheirLimits,
+  statusesAreTrue,
+  workGoesOn,
+  noBusyLoop,
+  endEqualsTwin,
 ]
 
 /** Adds every built-in property. */

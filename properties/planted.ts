@@ -5,9 +5,9 @@
 import { CONTROLLER_DECISIONS, resolveFenceposts } from '../src/controllers/index.ts'
 import { daemonBounds } from '../src/objects/index.ts'
 import type { Defect } from '../src/trial/scenario/registry.ts'
-import { ignoring } from './ignoring.ts'
 import { PLANTED_IN_NODES } from './kubelet/planted.ts'
 import { planted } from './plant.ts'
+import { PLANTED_IN_SETTINGS } from './planted-settings.ts'
 
 export const PLANTED: readonly Defect[] = [
   planted(
@@ -297,46 +297,23 @@ export const PLANTED: readonly Defect[] = [
     proxy: { nearEndpoints: (all) => all },
   }),
   planted(
-    'no-environment',
-    'kubelets read no env',
+    'pending-again',
+    'a kubelet reports every other status of a running pod as Pending',
     'midway',
-    'containers-are-as-specified',
-    ignoring(['Pod'], 'spec.containers.env'),
+    'pod-status-moves-forward',
+    {
+      kubelet: {
+        storedPhase: (computed, previous) => (computed === 'Running' && previous === 'Running' ? 'Pending' : computed),
+      },
+    },
   ),
-  planted('no-hooks', 'kubelets read no hooks', 'midway', 'hooks-run', ignoring(['Pod'], 'spec.containers.lifecycle')),
-  planted(
-    'no-probes',
-    'kubelets read no readiness probes',
-    'midway',
-    'containers-are-probed',
-    ignoring(['Pod'], 'spec.containers.readinessProbe'),
-  ),
-  planted(
-    'poor-templates',
-    'controllers read no env in the templates of Deployments',
-    'midway',
-    'templates-are-followed',
-    ignoring(['Deployment'], 'spec.template.spec.containers.env'),
-  ),
-  planted(
-    'careless-updates',
-    'controllers write volumes back without their labels',
-    'midway',
-    'applied-settings-stay',
-    ignoring(['PersistentVolume'], 'metadata.labels'),
-  ),
-  planted(
-    'no-patience',
-    'controllers read no minReadySeconds',
-    'midway',
-    'available-pods-have-proven-themselves',
-    ignoring(['ReplicaSet'], 'spec.minReadySeconds'),
-  ),
-  planted(
-    'endless-history',
-    'controllers read no revisionHistoryLimit',
-    'midway',
-    'old-replicasets-go',
-    ignoring(['Deployment'], 'spec.revisionHistoryLimit'),
-  ),
+  planted('restless-statuses', 'every status of a budget differs from the last', 'midway', 'no-component-spins', {
+    controllers: {
+      budgetStatus(budget, ...others) {
+        const computed = CONTROLLER_DECISIONS.budgetStatus(budget, ...others)
+        return { ...computed, status: { ...computed.status, expectedPods: (budget.status?.expectedPods ?? 0) + 1 } }
+      },
+    },
+  }),
+  ...PLANTED_IN_SETTINGS,
 ]

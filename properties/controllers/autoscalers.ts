@@ -2,6 +2,7 @@
 import type { Cluster } from '../../src/cluster/index.ts'
 import { MINUTE, type Micros, SECOND } from '../../src/kernel/index.ts'
 import type { HorizontalPodAutoscaler, MetricSpec } from '../../src/objects/index.ts'
+import { keyOf, sameValue } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { seconds } from '../define.ts'
 import { onAutoscaled } from './autoscaled-sizes.ts'
@@ -50,16 +51,26 @@ export const autoscalerRests: PropertyDefinition = {
   id: 'autoscaler-does-not-flap',
   mode: 'always',
   claim: 'a HorizontalPodAutoscaler does not scale down within the stabilization window after scaling up',
+  except: 'after its minReplicas or its behavior has changed',
   source: SOURCE,
   trigger: 'an autoscaler raised the size of its workload',
   catches: ['planted-hasty-autoscaler'],
   monitor(cluster, report) {
+    /** Reaching minReplicas is no recommendation, so the window does not hold that size. By name, since an autoscaler may be made anew. */
+    const changed = new Set<string>()
+    const first = new Map<string, unknown>()
+    cluster.truth.onChange('horizontalpodautoscalers', ({ key, current }) => {
+      if (current === undefined) return
+      const rules = [current.spec.minReplicas, current.spec.behavior]
+      if (!first.has(key)) first.set(key, rules)
+      else if (!sameValue(first.get(key), rules)) changed.add(key)
+    })
     onAutoscaled(cluster, ({ autoscaler, workload, from, to, at, before }) => {
       if (to > from) report.reached()
       if (to > from || before === undefined || !before.isAutoscaled || before.to < before.from) return
       const { behavior, maxReplicas } = autoscaler.spec
       const windowMicros = (behavior?.scaleDown?.stabilizationWindowSeconds ?? 300) * SECOND
-      if (at - before.at >= windowMicros || from > maxReplicas) return
+      if (at - before.at >= windowMicros || from > maxReplicas || changed.has(keyOf(autoscaler))) return
       report.fail({
         subject: workload,
         shape: 'flaps',

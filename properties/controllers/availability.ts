@@ -5,67 +5,83 @@ import {
   type Deployment,
   isConditionTrue,
   isPodReady,
+  type KubeObject,
   keyOf,
   type Pod,
-  type ReplicaSet,
 } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { etcdCanServe } from '../etcd/serving.ts'
+import { controllerOf } from '../statuses/counts.ts'
+import { subjectOf } from '../system/blocked.ts'
 
 const REVISION = 'deployment.kubernetes.io/revision'
 /** Times in conditions are whole seconds. */
 const ROUNDING_MICROS: Micros = 1_100_000
 
+/** The workloads that have pods of their own, with the member of the status that counts the available ones. */
+const COUNTS = [
+  ['replicasets', 'availableReplicas'],
+  ['replicationcontrollers', 'availableReplicas'],
+  ['statefulsets', 'availableReplicas'],
+  ['daemonsets', 'numberAvailable'],
+] as const
+
+interface Counting extends KubeObject {
+  readonly spec: { readonly minReadySeconds?: number }
+  readonly status?: Readonly<Partial<Record<(typeof COUNTS)[number][1] | 'readyReplicas' | 'numberReady', number>>>
+}
+
 export const availableIsProven: PropertyDefinition = {
   id: 'available-pods-have-proven-themselves',
   mode: 'always',
-  claim: 'a ReplicaSet counts a pod as available only after it has been ready for minReadySeconds',
-  except: 'while clocks are wrong or processes pause',
+  claim: 'a workload counts a pod as available only after it has been ready for minReadySeconds',
+  except: 'while the cluster is disturbed, and after clocks were wrong',
   source: 'documentation "Deployments", minReadySeconds; kubernetes pkg/api/v1/pod (IsPodAvailable)',
-  trigger: 'a ReplicaSet with minReadySeconds reported available pods',
+  trigger: 'a workload with minReadySeconds reported available pods',
   catches: ['planted-no-patience'],
   monitor(cluster, report) {
     const { truth, kernel, calm } = cluster
-    /** By uid of Deployments: the least that each has ever asked for. */
+    let wereClocksWrong = false
+    kernel.subscribe('clock-set', () => {
+      wereClocksWrong = true
+    })
+    /** By uid of the workloads: the least that each has ever asked for. */
     const least = new Map<string, number>()
     truth.onChange('deployments', ({ current }) => {
       const { uid = '' } = current?.metadata ?? {}
       const asked = (current as Deployment | undefined)?.spec.minReadySeconds ?? 0
       least.set(uid, Math.min(asked, least.get(uid) ?? asked))
     })
-    truth.onChange('replicasets', ({ key, current, previous }) => {
-      const set = current as ReplicaSet | undefined
-      const owner = set?.metadata.ownerReferences?.find(({ controller }) => controller === true)?.uid
-      const minReadySeconds = (owner === undefined ? set?.spec.minReadySeconds : least.get(owner)) ?? 0
-      const { availableReplicas = 0 } = set?.status ?? {}
-      if (set === undefined || minReadySeconds === 0 || availableReplicas === 0) return
-      const before = previous as ReplicaSet | undefined
-      // After a change of the setting the count is of either.
-      if (
-        before === undefined ||
-        before.spec.minReadySeconds !== set.spec.minReadySeconds ||
-        availableReplicas <= (before.status?.availableReplicas ?? 0)
-      )
-        return
-      if (calm.clocksWereDisturbed()) return
-      report.reached()
-      const limit = EPOCH_UNIX_MICROS + kernel.now - minReadySeconds * 1_000_000 + ROUNDING_MICROS
-      const proven = [...truth.list('pods')].filter(
-        (pod) => isOwned(pod, set) && isPodReady(pod) && readySince(pod) <= limit,
-      )
-      if (availableReplicas <= proven.length) return
-      report.fail({
-        subject: `replicaset ${key}`,
-        shape: 'too-early',
-        message: `replicaset ${key} calls ${availableReplicas} pods available, and ${proven.length} have been ready for ${minReadySeconds} s`,
+    for (const [resource, count] of COUNTS)
+      truth.onChange(resource, ({ current, previous }) => {
+        const [set, before] = [current, previous] as (Counting | undefined)[]
+        if (set === undefined) return
+        const { uid = '' } = set.metadata
+        const own = Math.min(set.spec.minReadySeconds ?? 0, least.get(uid) ?? Number.POSITIVE_INFINITY)
+        least.set(uid, own)
+        const minReadySeconds = least.get(controllerOf(set) ?? '') ?? own
+        const available = set.status?.[count] ?? 0
+        if (minReadySeconds === 0 || available <= (before?.status?.[count] ?? 0)) return
+        // A controller whose cache lags may count pods that are no longer ready.
+        if (wereClocksWrong || calm.clocksWereDisturbed() || calm.disturbedSince(kernel.now)) return
+        report.reached()
+        const limit = EPOCH_UNIX_MICROS + kernel.now - minReadySeconds * 1_000_000 + ROUNDING_MICROS
+        const young = [...truth.list('pods')].filter(
+          (pod) => controllerOf(pod) === uid && isPodReady(pod) && readySince(pod) > limit,
+        )
+        const ready = set.status?.[count === 'numberAvailable' ? 'numberReady' : 'readyReplicas'] ?? 0
+        const proven =
+          [...truth.list('pods')].filter((pod) => controllerOf(pod) === uid && isPodReady(pod)).length - young.length
+        // The status may not show yet that a proven pod has gone.
+        if (available <= Math.max(proven, ready - young.length)) return
+        report.fail({
+          subject: subjectOf(set),
+          shape: 'too-early',
+          message: `${subjectOf(set)} calls ${available} pods available, and ${proven} have been ready for ${minReadySeconds} s`,
+        })
       })
-    })
     return {}
   },
-}
-
-function isOwned({ metadata }: Pod, set: ReplicaSet): boolean {
-  return metadata.ownerReferences?.some(({ uid }) => uid === set.metadata.uid) === true
 }
 
 function readySince({ status }: Pod): Micros {
@@ -92,7 +108,10 @@ export const oldSetsGo: PropertyDefinition = {
           )
           const old = sets.filter(
             ({ spec, status, metadata }) =>
-              spec.replicas === 0 && (status?.replicas ?? 0) === 0 && metadata.deletionTimestamp === undefined,
+              spec.replicas === 0 &&
+              (status?.replicas ?? 0) === 0 &&
+              metadata.deletionTimestamp === undefined &&
+              metadata.annotations?.[REVISION] !== deployment.metadata.annotations?.[REVISION],
           )
           if (Number(deployment.metadata.annotations?.[REVISION] ?? 0) < 2 || paused === true) continue
           if (!isConditionTrue(deployment.status?.conditions, 'Available')) continue

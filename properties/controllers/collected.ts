@@ -15,11 +15,16 @@ export const ownedIsNotCollected: PropertyDefinition = {
   trigger: 'the garbage collector deleted an object',
   catches: ['gc-virtual-owner-wrong-namespace'],
   monitor(cluster, report) {
+    /** A second deletion may take the finalizer away while the collector is at work. */
+    let hasForeground = false
+    onFact(cluster, 'step-started', ({ step }) => {
+      hasForeground ||= 'propagationPolicy' in step && step.propagationPolicy === 'Foreground'
+    })
     onFact(cluster, 'gc-deleted', ({ resource, key, owners }) => {
       report.reached()
       const namespace = key.includes('/') ? key.slice(0, key.indexOf('/')) : undefined
       const owner = liveOwner(cluster.truth, new Set(owners), namespace)
-      if (owner === undefined) return
+      if (owner === undefined || (hasForeground && owner.metadata.deletionTimestamp !== undefined)) return
       report.fail({
         subject: `${resource} ${key}`,
         shape: 'live-owner',

@@ -11,6 +11,8 @@ import { UnlistedPods } from './unlisted-pods.ts'
 const GATEWAY_TIMEOUT = 504
 /** A pod that has been ready for this long is also ready in the controller's cache, unless a fault holds the cache back. */
 const SHOWN_MICROS: Micros = 10_000_000
+/** An undisturbed controller has received the taints of a node after this time. */
+const TAINT_MICROS: Micros = 1_000_000
 
 interface Bounds {
   /** The longest minReadySeconds: a pod counts as available once it has been ready for so long. */
@@ -83,13 +85,18 @@ export const daemonUnavailability: PropertyDefinition = {
   id: 'daemonset-unavailability-bound',
   mode: 'always',
   claim: 'an update of a DaemonSet takes ready pods from at most maxUnavailable nodes at once',
-  except: 'while controller managers change or are disturbed',
+  except: 'right after the taints of a node have changed, and while controller managers change or are disturbed',
   source: 'kubernetes pkg/controller/daemon/update.go rollingUpdate, v1.33',
   trigger: 'the controller of a DaemonSet deleted a ready pod',
   catches: ['planted-hasty-daemon-updates'],
   monitor(cluster, report) {
     const bounds = new WidestBounds(cluster)
     const touched = touchedByPeople(cluster)
+    /** A node that has just become eligible, or stopped being so, may still count differently for the controller. */
+    let taintedAt = Number.NEGATIVE_INFINITY
+    cluster.truth.onChange('nodes', ({ previous, current }) => {
+      if (previous?.spec.taints !== current?.spec.taints) taintedAt = cluster.kernel.now
+    })
     /** Pods that are being deleted and were ready until then, by key. */
     const leaving = new Map<string, { readonly owner: string; readonly node: string }>()
     /** Nodes without a ready pod because the controller deleted it, by uid of the DaemonSet. */
@@ -124,7 +131,8 @@ export const daemonUnavailability: PropertyDefinition = {
       const nodes = new Set([...(bare.get(owner) ?? [])].filter((other) => runsOn(cluster, set, other))).add(node)
       bare.set(owner, nodes)
       const { unavailable } = bounds.of(owner)
-      if (nodes.size <= unavailable || !cluster.calm.leaderSteady(CONTROLLER_LEASE)) return
+      if (nodes.size <= unavailable || cluster.kernel.now - taintedAt < TAINT_MICROS) return
+      if (!cluster.calm.leaderSteady(CONTROLLER_LEASE)) return
       report.fail({
         subject: `DaemonSet ${key}`,
         shape: 'too-few',

@@ -19,10 +19,11 @@ class ForcedDeletions {
       if (current !== undefined || previous === undefined) return
       const uid = previous.metadata.uid as string
       this.#removed.set(key, uid)
-      if (isGivenUp(cluster.truth.get('nodes', previous.spec.nodeName ?? ''))) this.#forced.add(uid)
+      const hasNoGrace = previous.spec.terminationGracePeriodSeconds === 0
+      if (hasNoGrace || isGivenUp(cluster.truth.get('nodes', previous.spec.nodeName ?? ''))) this.#forced.add(uid)
     })
     onFact(cluster, 'step-started', ({ step }) => {
-      if (step.kind === 'delete-pod' && step.gracePeriodSeconds === 0) isForcing = true
+      if ('gracePeriodSeconds' in step && step.gracePeriodSeconds === 0) isForcing = true
     })
     onFact(cluster, 'api-request', ({ user, verb, resource, namespace, name }) => {
       if (!isForcing || user !== 'operator' || verb !== 'delete' || resource !== 'pods') return
@@ -46,7 +47,8 @@ export const onePodAnIdentity: PropertyDefinition = {
   id: 'statefulset-one-pod-an-identity',
   mode: 'always',
   claim: 'two pods of a StatefulSet with the same name never run at once',
-  except: 'after a person deleted a pod by force, removed its Node object or declared the node out of service',
+  except:
+    'for pods without a grace period, and after a person deleted a pod by force, removed its Node object or declared the node out of service',
   source: 'documentation "Force Delete StatefulSet Pods"; kubernetes design proposal "Pod Safety"',
   trigger: 'a container of a StatefulSet’s pod started',
   catches: ['sts-duplicate-after-forced-delete', 'informer-stale-list-time-travel'],

@@ -3,6 +3,7 @@ import type { Cluster } from '../../src/cluster/index.ts'
 import { type PodTemplateSpec, sameValue } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { CONTROLLER_LEASE, onFact } from '../define.ts'
+import { touchedByPeople } from '../people.ts'
 import { mayBeSurplus, type SetVersion, SetVersions, type StatefulPod, StatefulPods } from './stateful-sets.ts'
 
 /** Revisions that became current: at some moment the StatefulSet was complete and all its pods had that revision. */
@@ -26,7 +27,8 @@ export const partitionIsKept: PropertyDefinition = {
   id: 'statefulset-partition-is-kept',
   mode: 'always',
   claim: 'an update of a StatefulSet leaves the pods below its partition alone',
-  except: 'when all pods have had the new version before; and while controller managers change or are disturbed',
+  except:
+    'when all pods have had the new version before, or people have touched its revisions; and while controller managers change or are disturbed',
   source: 'documentation "StatefulSet", partitioned rolling updates; kubernetes#119685',
   trigger: 'a pod below the partition was created during an update',
   catches: ['sts-forgets-partition'],
@@ -34,7 +36,8 @@ export const partitionIsKept: PropertyDefinition = {
     const versions = new SetVersions(cluster)
     const full = new FullRevisions()
     const leaving = new Map<string, StatefulPod>()
-    const isSteady = () => cluster.calm.leaderSteady(CONTROLLER_LEASE)
+    const touched = touchedByPeople(cluster)
+    const isSteady = () => cluster.calm.leaderSteady(CONTROLLER_LEASE) && !touched.has('controllerrevisions')
     const pods = new StatefulPods(cluster, versions, (before, after) => {
       const pod = after ?? before
       if (pod === undefined) return

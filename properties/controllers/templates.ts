@@ -1,8 +1,12 @@
 /** Objects made from a template have all fields of the template. Admission and controllers add more. */
 import { servedBy } from '../../src/cluster/index.ts'
-import { type KubeObject, keyOf, type PodTemplateSpec } from '../../src/objects/index.ts'
+import { daemonTolerations, type KubeObject, keyOf, type PodTemplateSpec } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { contains } from '../system/contains.ts'
+
+/** The members that admission, defaults and controllers may add to any pod. */
+const ADDED =
+  /^(tolerations|volumes|volumeMounts|resources|env|priority|preemptionPolicy|serviceAccount(Name)?|hostPort)$/
 
 interface Templated extends KubeObject {
   readonly spec?: { readonly template?: PodTemplateSpec }
@@ -12,7 +16,7 @@ export const templatesAreFollowed: PropertyDefinition = {
   id: 'templates-are-followed',
   mode: 'always',
   claim:
-    'a pod has every label and setting in the template of its workload, and so has each ReplicaSet of a Deployment',
+    'a pod has every label and setting in one template of its workload and none of another, and so has each ReplicaSet of a Deployment',
   source: 'documentation "Pods", "Pod templates"; kubernetes pkg/controller/controller_utils.go (GetPodFromTemplate)',
   trigger: 'a controller made an object from a template',
   catches: ['planted-poor-templates'],
@@ -36,16 +40,25 @@ export const templatesAreFollowed: PropertyDefinition = {
         if (owner === undefined || given === undefined) return
         report.reached()
         const made = own ?? (current as unknown as PodTemplateSpec)
-        // The pods of a DaemonSet are bound to their node by an affinity that replaces the one in the template.
-        const isReplaced = (name: string) => owner.kind === 'DaemonSet' && name === 'affinity'
-        if (given.some((template) => isFrom(template, made, isReplaced))) return
-        const lacking = Object.entries(given.at(-1)?.spec ?? {}).find(
+        const asked = owner.kind === 'DaemonSet' ? given.map(asDaemon) : given
+        const sources = asked.filter((template) => isFrom(template, made))
+        if (sources.some((template) => !asked.some((other) => borrows(made, template, other)))) return
+        const subject = `${current.kind.toLowerCase()} ${keyOf(current)}`
+        if (sources.length > 0) {
+          report.fail({
+            subject,
+            shape: 'mixed',
+            message: `${subject} mixes two templates of ${owner.kind} ${owner.name}`,
+          })
+          return
+        }
+        const lacking = Object.entries(asked.at(-1)?.spec ?? {}).find(
           ([name, value]) => !hasAll(made.spec[name as keyof typeof made.spec], value),
         )
         report.fail({
-          subject: `${current.kind.toLowerCase()} ${keyOf(current)}`,
+          subject,
           shape: lacking?.[0] ?? 'labels',
-          message: `${current.kind.toLowerCase()} ${keyOf(current)} was made without all ${lacking?.[0] ?? 'labels'} in the template of ${owner.kind} ${owner.name}`,
+          message: `${subject} was made without all ${lacking?.[0] ?? 'labels'} in the template of ${owner.kind} ${owner.name}`,
         })
       })
     }
@@ -53,19 +66,38 @@ export const templatesAreFollowed: PropertyDefinition = {
   },
 }
 
-function isFrom(template: PodTemplateSpec, made: PodTemplateSpec, isReplaced: (name: string) => boolean): boolean {
+/** The pods of a DaemonSet are bound to their node by an affinity of their own, and tolerate some taints for ever. */
+function asDaemon({ spec: { affinity: _replaced, ...spec }, ...template }: PodTemplateSpec): PodTemplateSpec {
+  return { ...template, spec: { ...spec, tolerations: daemonTolerations(spec) } }
+}
+
+function isFrom(template: PodTemplateSpec, made: PodTemplateSpec): boolean {
   const { labels = {}, annotations = {} } = template.metadata ?? {}
   return (
     contains(made.metadata?.labels, labels) &&
     contains(made.metadata?.annotations, annotations) &&
-    Object.entries(template.spec).every(
-      ([name, value]) => isReplaced(name) || hasAll(made.spec[name as keyof typeof made.spec], value),
-    )
+    Object.entries(template.spec).every(([name, value]) => hasAll(made.spec[name as keyof typeof made.spec], value))
   )
 }
 
 /** Lists may have more entries than the template. */
 function hasAll(made: unknown, asked: unknown): boolean {
-  if (!Array.isArray(asked)) return contains(made, asked)
-  return asked.every((item) => Array.isArray(made) && made.some((one) => contains(one, item)))
+  if (made === asked) return true
+  if (Array.isArray(asked)) return asked.every((item) => Array.isArray(made) && made.some((one) => hasAll(one, item)))
+  if (!isMembers(asked) || !isMembers(made)) return contains(made, asked)
+  return Object.entries(asked).every(([name, value]) => hasAll(made[name], value))
+}
+
+/** True if `made` has a member that its own template lacks, with the value that another template has. */
+function borrows(made: unknown, own: unknown, other: unknown): boolean {
+  if (!isMembers(made) || !isMembers(other) || own === other) return false
+  return Object.entries(other).some(([name, value]) => {
+    const mine = isMembers(own) ? own[name] : undefined
+    if (ADDED.test(name)) return false
+    return mine === undefined && !isMembers(value) ? made[name] === value : borrows(made[name], mine, value)
+  })
+}
+
+function isMembers(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === 'object' && value !== null
 }

@@ -134,11 +134,13 @@ export const containersAreProbed: PropertyDefinition = {
   mode: 'always',
   claim:
     'a container that serves gets its startup or readiness probe, the first after initialDelaySeconds and soon after that',
-  except: 'while the cluster is disturbed',
+  except: 'while the cluster is disturbed, and in scenarios that make probes fail',
   source: 'documentation "Liveness, Readiness, and Startup Probes"; kubernetes pkg/kubelet/prober/worker.go',
   trigger: 'a container with an HTTP probe had answered long enough',
   catches: ['planted-no-probes'],
-  monitor(cluster, report) {
+  monitor(cluster, report, scenario) {
+    // A container begins as not ready, so probes that fail from its start on give no result.
+    const hasFlappingProbes = scenario?.faults.some(({ kind }) => kind === 'probe-flap') === true
     const startedAt = new Map<string, Micros>()
     const results = new Map<string, Micros>()
     onFact(cluster, 'container-started', ({ containerId }, at) => void startedAt.set(containerId, at))
@@ -159,7 +161,7 @@ export const containersAreProbed: PropertyDefinition = {
         port !== undefined && cluster.runtimeOn(fact.node)?.answerAt(fact.podIp, port, 'TCP')?.ok === true
       afterwards(cluster, latestOf(probe), () => {
         if (cluster.calm.disturbedSince(since) || !isRunning(cluster, fact) || !answers()) return
-        if (storedPod(cluster, fact)?.metadata.deletionTimestamp !== undefined) return
+        if (storedPod(cluster, fact)?.metadata.deletionTimestamp !== undefined || hasFlappingProbes) return
         report.reached()
         const at = results.get(`${fact.containerId} ${kind}`)
         const earliest = since + (probe.initialDelaySeconds ?? 0) * SECOND - SECOND

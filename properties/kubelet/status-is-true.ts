@@ -83,7 +83,9 @@ export const readinessIsTrue: PropertyDefinition = {
       const { podIP } = pod.status ?? {}
       if (podIP === undefined || ports.includes(undefined) || pod.spec.readinessGates !== undefined) return undefined
       report.reached()
-      const silent = ports.find((port) => runtime.answerAt(podIP, port as number, 'TCP')?.ok !== true)
+      // After a reboot another pod may have the address that this one still shows.
+      const isOwn = runtime.podAt(podIP)?.podUid === uidOnNode(pod) || pod.spec.hostNetwork === true
+      const silent = ports.find((port) => !isOwn || runtime.answerAt(podIP, port as number, 'TCP')?.ok !== true)
       if (isPodReady(pod) === (silent === undefined)) return undefined
       return silent === undefined
         ? { shape: 'serves-unready', text: 'it answers and is not ready' }

@@ -44,6 +44,15 @@ export const dnsAnswersEqualEndpoints: PropertyDefinition = {
         return
       }
     }
+    /** The uids of the Services that have had time to reach the servers. */
+    const known = new Set<string | undefined>()
+    cluster.truth.onChange('services', ({ previous, current }) => {
+      if (previous !== undefined) return
+      const since = cluster.kernel.now
+      afterwards(cluster, SETTLE_MICROS, () => {
+        if (!cluster.calm.disturbedSince(since)) known.add(current?.metadata.uid)
+      })
+    })
     const asked = new Set<string>()
     cluster.truth.onChange('endpointslices', ({ current, previous }) => {
       const key = serviceOf(current ?? previous)
@@ -52,7 +61,7 @@ export const dnsAnswersEqualEndpoints: PropertyDefinition = {
       afterwards(cluster, SETTLE_MICROS, () => {
         asked.delete(key)
         const service = cluster.truth.get('services', key)
-        if (service !== undefined) ask(service, (server) => server.told(key), '')
+        if (service !== undefined && known.has(service.metadata.uid)) ask(service, (server) => server.told(key), '')
       })
     })
     return {

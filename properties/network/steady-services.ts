@@ -2,7 +2,7 @@
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { seconds } from '../define.ts'
 import { isServedAt } from '../kubelet/served.ts'
-import { addressIn, isChoosy, SPREAD_MICROS, steadyServicesOf } from './steady.ts'
+import { addressIn, isChoosy, refusesByHash, SPREAD_MICROS, steadyServicesOf } from './steady.ts'
 
 /** Connections for each endpoint after which chance alone leaves one out less than once in 10^9 cases: n (1 - 1/n)^(24 n). */
 const REQUESTS_EACH = 24
@@ -12,11 +12,12 @@ export const steadyServiceAnswers: PropertyDefinition = {
   mode: 'always',
   claim: 'a Service with steady, ready endpoints responds to every request',
   except:
-    'for Services that serve some clients only, for clients of a single pod, for programs that do not serve the port, for requests that NetworkPolicies forbid, and while nodes or DNS servers are disturbed',
+    'for Services that serve some clients only, with the hashing schedulers of IPVS, for clients of a single pod, for programs that do not serve the port, for requests that NetworkPolicies forbid, and while nodes or DNS servers are disturbed',
   source: 'documentation "Service"; "Virtual IPs and Service Proxies"',
   trigger: 'a client sent a request to a Service with steady endpoints',
   catches: ['planted-no-backends'],
   monitor(cluster, report) {
+    if (refusesByHash(cluster)) return {}
     const services = steadyServicesOf(cluster)
     let isReached = false
     cluster.kernel.subscribe(
@@ -71,11 +72,13 @@ export const everyEndpointServes: PropertyDefinition = {
   mode: 'always',
   claim: 'every endpoint of a Service gets some of the new connections',
   except:
-    'with session affinity, for clients of a single pod, while the endpoints change, and with fewer than 24 connections per endpoint',
+    'with session affinity or a scheduler of IPVS that does not take turns, through an edge, for clients of a single pod, while the endpoints change, and with fewer than 24 connections per endpoint',
   source: 'documentation "Virtual IPs and Service Proxies": the backend is chosen at random or in turn',
   trigger: 'a Service with two or more steady endpoints had 24 connections for each',
   catches: ['planted-favourite-endpoint'],
   monitor(cluster, report) {
+    // The other schedulers of IPVS choose by hashes or by open connections.
+    if (!['rr', 'wrr'].includes(cluster.topology.ipvsScheduler ?? 'rr')) return {}
     /** By service and client's place: how often each endpoint was chosen since the endpoints last changed. */
     const counts = new Map<string, Map<string, number>>()
     const services = steadyServicesOf(cluster)
@@ -84,8 +87,8 @@ export const everyEndpointServes: PropertyDefinition = {
     })
     cluster.kernel.subscribe(
       'request-finished',
-      ({ namespace, service, pod, outcome, startedAt, backend, opened, repeatsSyn, client }) => {
-        if (outcome !== 'ok' || !opened || repeatsSyn || pod !== undefined) return
+      ({ namespace, service, pod, outcome, startedAt, backend, opened, repeatsSyn, client, from }) => {
+        if (outcome !== 'ok' || !opened || repeatsSyn || pod !== undefined || from === 'route') return
         const name = `${namespace}/${service}`
         const endpoints = services.endpointsOf(name, startedAt)
         if (endpoints === undefined || endpoints.length < 2) return

@@ -36,6 +36,8 @@ class SteadyServices {
   readonly #troubledAt = new Map<string, Micros>()
   /** Addresses of pods that have left, though slices may still list them while their controller cannot work. */
   readonly #left = new Set<string>()
+  /** By Service: the ports that it had at first, and that its clients use. */
+  readonly #firstPorts = new Map<string, string>()
   /** The processes of nodes and the DNS servers. */
   #passed: readonly ProcessId[] | undefined
 
@@ -74,6 +76,7 @@ class SteadyServices {
       onChange(service)
     })
     truth.onChange('services', ({ key, previous, current }) => {
+      if (!this.#firstPorts.has(key)) this.#firstPorts.set(key, portsOf(current))
       const known = this.#services.get(key)
       if (known !== undefined && previous?.spec !== current?.spec) {
         this.#ready.delete(key)
@@ -111,7 +114,7 @@ class SteadyServices {
     const before = startedAt - SPREAD_MICROS
     if (steady === undefined || steady.addresses.length === 0 || !steady.isSpread || steady.since > before)
       return undefined
-    if (this.#isDisturbed()) return undefined
+    if (this.#isDisturbed() || this.#hasMoved(service)) return undefined
     const isTroubled = (address: string) =>
       this.#left.has(address) || (this.#troubledAt.get(address) ?? Number.NEGATIVE_INFINITY) > before
     return steady.addresses.some(isTroubled) ? undefined : steady.addresses
@@ -121,8 +124,13 @@ class SteadyServices {
   hadOneBefore(service: string, startedAt: Micros): boolean {
     const before = startedAt - SPREAD_MICROS
     for (const [address, { since, isSpread }] of this.#ready.get(service) ?? [])
-      if (isSpread && since <= before && !this.#left.has(address)) return !this.#isDisturbed()
+      if (isSpread && since <= before && !this.#left.has(address))
+        return !this.#isDisturbed() && !this.#hasMoved(service)
     return false
+  }
+
+  #hasMoved(service: string): boolean {
+    return this.#firstPorts.get(service) !== portsOf(this.#cluster.truth.get('services', service))
   }
 
   #newlyReady(): Ready {
@@ -156,6 +164,10 @@ class SteadyServices {
   }
 }
 
+function portsOf(service: Service | undefined): string {
+  return (service?.spec.ports ?? []).map(({ port, protocol }) => `${port}/${protocol}`).join()
+}
+
 const steadyByCluster = new WeakMap<Cluster, SteadyServices>()
 
 /** Shared by the properties that call this before the cluster runs. */
@@ -168,6 +180,11 @@ export function steadyServicesOf(cluster: Cluster): SteadyServices {
 /** The address in `podIp:port`. */
 export function addressIn(backend: string): string {
   return backend.slice(0, backend.lastIndexOf(':'))
+}
+
+/** The hashing schedulers of IPVS refuse the clients whose hash leads to an endpoint that is being drained. */
+export function refusesByHash({ topology }: Cluster): boolean {
+  return topology.ipvsScheduler === 'sh' || topology.ipvsScheduler === 'dh'
 }
 
 /** True if some clients may reach only a part of the endpoints, or none. */

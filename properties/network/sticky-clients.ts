@@ -15,7 +15,8 @@ export const clientsStick: PropertyDefinition = {
   id: 'clients-stay-with-their-endpoint',
   mode: 'always',
   claim: 'with session affinity, a client reaches the same endpoint again',
-  except: 'when its time is over, when the ready endpoints change, and while nodes are disturbed',
+  except:
+    'for headless Services, when its time is over, when the ready endpoints change, and while nodes are disturbed',
   source: 'documentation "Virtual IPs and Service Proxies", "Session affinity"',
   trigger: 'a client sent another request to a Service with session affinity',
   catches: ['planted-forgetful-proxy'],
@@ -33,7 +34,7 @@ export const clientsStick: PropertyDefinition = {
         if (outcome !== 'ok' || !opened || from === 'route') return
         const name = `${namespace}/${service}`
         const stored = cluster.truth.get('services', name)
-        if (stored?.spec.sessionAffinity !== 'ClientIP' || isChoosy(stored)) return
+        if (stored?.spec.sessionAffinity !== 'ClientIP' || stored.spec.clusterIP === 'None' || isChoosy(stored)) return
         const key = `${name} ${client} ${node}`
         const last = lasts.get(key)
         const address = addressIn(backend)

@@ -16,7 +16,7 @@ export const podsAreSharedOut: PropertyDefinition = {
   mode: 'always',
   claim: 'the pods of one owner are spread evenly over equal nodes',
   except:
-    'for pods with scheduling rules, nodes with taints or other pods, and more than 200 pods; and while the cluster is disturbed',
+    'for pods with scheduling rules, nodes with taints, beside other pods, and more than 200 pods; and while the cluster is disturbed',
   source: 'kubernetes pkg/scheduler: NodeResourcesFit (LeastAllocated) and default topology spread, v1.33',
   trigger: 'a pod without scheduling rules was bound',
   catches: ['planted-weightless-pods'],
@@ -39,8 +39,10 @@ export const podsAreSharedOut: PropertyDefinition = {
       const owner = ownerOf(current)
       for (const pod of truth.list('pods')) {
         const { nodeName } = pod.spec
-        if (nodeName === undefined || pod === current || isPodTerminal(pod)) continue
+        if (pod === current || isPodTerminal(pod)) continue
+        // A pod without a node may have its place already, and wait for its volumes.
         if (ownerOf(pod) !== owner) return
+        if (nodeName === undefined) continue
         counts.set(nodeName, (counts.get(nodeName) ?? 0) + 1)
       }
       report.reached()

@@ -1,10 +1,10 @@
 /** A pod that fits on a node is scheduled. */
-import type { Cluster } from '../../src/cluster/index.ts'
 import { type Micros, SECOND } from '../../src/kernel/index.ts'
 import { keyOf, type Pod } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { afterwards, seconds } from '../define.ts'
-import { fits, isPlain, podsByNode, priorityOf } from './room.ts'
+import { placeFor } from './room.ts'
+import { isModelled, placedPods } from './rules.ts'
 
 const LEASE = 'kube-system/kube-scheduler'
 const LOOK_MICROS: Micros = 5 * SECOND
@@ -19,12 +19,11 @@ export const fittingPodIsPlaced: PropertyDefinition = {
   claim: 'a pod that fits on a node gets one within 75 s',
   except: 'while the cluster is disturbed',
   source: 'kubernetes pkg/scheduler (schedule_one.go, framework/preemption), v1.33; kubernetes PR 55933',
-  trigger: 'a pod without further rules waited for a node that had room',
+  trigger: 'a pod waited for a node that had room and that its rules allowed',
   catches: ['scheduler-nominated-not-reserved'],
   monitor(cluster, report) {
     /** The time since when each pod has fitted at every check, by uid. */
     const fittingSince = new Map<string, Micros>()
-    const preempts = cluster.topology.kinds?.includes('priorityclasses') === true
     let isLooking = false
     const look = () => {
       isLooking = false
@@ -39,10 +38,10 @@ export const fittingPodIsPlaced: PropertyDefinition = {
         fittingSince.clear()
         return
       }
-      const placed = podsByNode(cluster)
+      const placed = placedPods(cluster.truth)
       for (const pod of waiting) {
         const uid = pod.metadata.uid ?? ''
-        const node = isPlain(pod) ? roomFor(cluster, pod, placed, preempts) : undefined
+        const node = isModelled(cluster.truth, pod) ? placeFor(cluster, pod, placed, 'rules') : undefined
         if (node === undefined) {
           fittingSince.delete(uid)
           continue
@@ -74,22 +73,4 @@ export const fittingPodIsPlaced: PropertyDefinition = {
 
 function isWaiting({ metadata, spec }: Pod): boolean {
   return spec.nodeName === undefined && metadata.deletionTimestamp === undefined
-}
-
-/** A node on which the pod fits, if need be without the pods of lower priority. */
-function roomFor(
-  cluster: Cluster,
-  pod: Pod,
-  placed: ReadonlyMap<string, readonly Pod[]>,
-  preempts: boolean,
-): string | undefined {
-  const mayPreempt = preempts && pod.spec.preemptionPolicy !== 'Never'
-  for (const node of cluster.truth.list('nodes')) {
-    const { name } = node.metadata
-    if (cluster.isUnhealed(name)) continue
-    const others = placed.get(name) ?? []
-    const left = mayPreempt ? others.filter((other) => priorityOf(other) >= priorityOf(pod)) : others
-    if (fits(pod, node, left)) return name
-  }
-  return undefined
 }

@@ -1,7 +1,4 @@
-/**
- * A plain model of which pods fit on which nodes, from the stored objects: requests, node selectors, taints and cordons. It
- * does not judge pods with further rules.
- */
+/** A plain model of which pods fit on which nodes, from the stored objects: requests, node selectors, taints and cordons. */
 import type { Cluster } from '../../src/cluster/index.ts'
 import {
   countedIn,
@@ -16,6 +13,7 @@ import {
   type Taint,
   wholeValue,
 } from '../../src/objects/index.ts'
+import { rulesAllow } from './rules.ts'
 
 export function priorityOf({ spec }: Pod): number {
   return spec.priority ?? 0
@@ -41,6 +39,24 @@ export function isPlain({ spec }: Pod): boolean {
   if (schedulingGates.length > 0 || volumes.some((volume) => 'persistentVolumeClaim' in (volume as object)))
     return false
   return !containers.some(({ ports = [] }) => ports.some(({ hostPort = 0 }) => hostPort !== 0))
+}
+
+/**
+ * A node for the pod beside the placed ones. A plain pod may take the room of pods with a lower priority. `by`: `room` leaves out the
+ * rules of `rules.ts`.
+ */
+export function placeFor(cluster: Cluster, pod: Pod, placed: readonly Pod[], by: 'rules' | 'room'): string | undefined {
+  const { truth, topology } = cluster
+  const preempts =
+    topology.kinds?.includes('priorityclasses') === true && isPlain(pod) && pod.spec.preemptionPolicy !== 'Never'
+  const staying = preempts ? placed.filter((other) => priorityOf(other) >= priorityOf(pod)) : placed
+  for (const node of truth.list('nodes')) {
+    const { name } = node.metadata
+    if (cluster.isLost(name) || !cluster.hasStarted(name)) continue
+    const others = staying.filter(({ spec }) => spec.nodeName === name)
+    if (fits(pod, node, others) && (by === 'room' || rulesAllow(truth, pod, node, staying))) return name
+  }
+  return undefined
 }
 
 /** Whether a plain pod fits on the node beside these others. */

@@ -1,7 +1,13 @@
 /** Topology spread constraints hold when a node is chosen. */
 import type { Cluster } from '../../src/cluster/index.ts'
 import { type Micros, SECOND } from '../../src/kernel/index.ts'
-import { isPodTerminal, type Pod, selectorMatches, type TopologySpreadConstraint } from '../../src/objects/index.ts'
+import {
+  isPodTerminal,
+  type Pod,
+  sameValue,
+  selectorMatches,
+  type TopologySpreadConstraint,
+} from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { onFact } from '../define.ts'
 
@@ -19,9 +25,9 @@ export const spreadHolds: PropertyDefinition = {
   monitor(cluster, report) {
     /** Pods with a node, and pods that left theirs recently, by uid. */
     const placed = new Map<string, { pod: Pod; node: string; at: Micros; goneAt: Micros | undefined }>()
-    let nodesChangedAt: Micros = 0
+    let labelsChangedAt: Micros = 0
     cluster.truth.onChange('nodes', ({ previous, current }) => {
-      if (previous?.metadata.labels !== current?.metadata.labels) nodesChangedAt = cluster.kernel.now
+      if (previous?.metadata.labels !== current?.metadata.labels) labelsChangedAt = cluster.kernel.now
     })
     cluster.truth.onChange('pods', ({ previous, current }) => {
       const { now } = cluster.kernel
@@ -29,6 +35,10 @@ export const spreadHolds: PropertyDefinition = {
       const uid = pod.metadata.uid ?? ''
       const known = placed.get(uid)
       const isGone = current === undefined || isPodTerminal(pod) || pod.metadata.deletionTimestamp !== undefined
+      // A pod with other labels leaves its group, and may come back to it.
+      const isRelabelled = previous !== undefined && !sameValue(previous.metadata.labels, pod.metadata.labels)
+      if (isRelabelled) labelsChangedAt = now
+      if (isRelabelled && known !== undefined) known.pod = pod
       if (isGone && known !== undefined) known.goneAt ??= now
       else if (!isGone && pod.spec.nodeName !== undefined && known === undefined) {
         placed.set(uid, { pod, node: pod.spec.nodeName, at: now, goneAt: undefined })
@@ -44,7 +54,7 @@ export const spreadHolds: PropertyDefinition = {
       const { nodeSelector, affinity } = pod.spec
       const isCalm = !cluster.calm.disturbedSince(at) && cluster.calm.leaderSteady(LEASE)
       const isPlain = nodeSelector === undefined && affinity?.nodeAffinity === undefined
-      if (isCalm && isPlain && at - nodesChangedAt >= KNOWN_MICROS) {
+      if (isCalm && isPlain && at - labelsChangedAt >= KNOWN_MICROS) {
         for (const rule of rules) {
           report.reached()
           const skew = leastSkew(cluster, pod, node, rule, [...placed.values()], at)

@@ -3,24 +3,27 @@ import type { Cluster } from '../../src/cluster/index.ts'
 import { claimKeysOf, isPodTerminal, keyOf, type Pod, usesClaims } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { etcdCanServe } from '../etcd/serving.ts'
+import { excusedByScarcity, subjectOf } from '../system/blocked.ts'
 import { servesClaims } from './writers.ts'
 
 export const claimedPodsStart: PropertyDefinition = {
   id: 'pods-with-claims-start',
   mode: 'always',
   claim: 'after all faults have healed, every pod whose claims exist starts',
-  except: 'if a pod on another node has the volume, or etcd can no longer serve the API servers',
+  except:
+    'if a pod on another node has the volume, the pod has no room in a scenario that is scarce, or etcd can no longer serve the API servers',
   source:
     'documentation "Persistent Volumes", Lifecycle; kubernetes pkg/scheduler/framework/plugins/volumebinding, v1.33',
   trigger: 'a pod with claims was there at the end',
   catches: ['planted-patient-disks'],
-  monitor(cluster, report) {
+  monitor(cluster, report, scenario) {
     if (!servesClaims(cluster)) return {}
     return {
       onEnd() {
         const pods = [...cluster.truth.list('pods')].filter((pod) => usesClaims(pod.spec) && isExpected(pod, cluster))
         if (pods.length > 0) report.reached()
-        const waiting = pods.find((pod) => !hasStarted(pod) && !isBlocked(pod, pods))
+        const excused = excusedByScarcity(cluster, scenario)
+        const waiting = pods.find((pod) => !hasStarted(pod) && !isBlocked(pod, pods) && !excused.has(subjectOf(pod)))
         if (waiting === undefined || !etcdCanServe(cluster)) return
         const { nodeName } = waiting.spec
         report.fail({

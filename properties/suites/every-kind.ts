@@ -3,7 +3,7 @@
  * clients depend on. Between them the groups have every kind that a component acts on.
  */
 import { exampleDefinition, membersOf } from '../../src/objects/custom/example.ts'
-import type { Deployment, KubeObject, PodSpec, StatefulSet } from '../../src/objects/index.ts'
+import type { Container, Deployment, Job, JobSpec, KubeObject, PodSpec, StatefulSet } from '../../src/objects/index.ts'
 import { daemon, replicationController } from './daemonsets.ts'
 import { cronJob, job } from './jobs.ts'
 import { database } from './statefulsets.ts'
@@ -204,9 +204,66 @@ const OWN_KIND: readonly KubeObject[] = [
   plain('example.com/v1', 'Buoy', 'red', { spec: { size: 2 } }, 'default'),
 ]
 
-export const GROUPS: readonly (readonly KubeObject[])[] = [
+/** Jobs whose program fails, each with another way to count that. */
+const FAILURES: readonly KubeObject[] = [
+  failing('retried', 'Never', { backoffLimit: 1 }),
+  failing('restarted', 'OnFailure', { backoffLimit: 1 }),
+  failing('judged', 'Never', {
+    podFailurePolicy: { rules: [{ action: 'FailJob', onExitCodes: { operator: 'In', values: [3] } }] },
+  }),
+]
+
+function failing(name: string, restartPolicy: 'Never' | 'OnFailure', parts: Partial<JobSpec>): Job {
+  const made = job(name, parts)
+  const { spec } = made.spec.template
+  const containers = spec.containers.map((one) => ({ ...one, image: 'registry.example/failing:v1' }))
+  return { ...made, spec: { ...made.spec, template: { spec: { ...spec, restartPolicy, containers } } } }
+}
+
+/** A Service of each type in front of the same pods. */
+const EXPOSED: readonly KubeObject[] = [
+  web({ name: 'gate', replicas: 3, cpu: '50m', graceSeconds: 6, livenessSeconds: 3 }),
+  service('gate', { name: 'gate-udp', udp: true }),
+  service('gate', { name: 'gate-local', type: 'NodePort', local: true }),
+  service('gate', { name: 'gate-direct', headless: true }),
+]
+
+const SOLO = { matchLabels: { app: 'solo' } }
+const BY_HOST = { topologyKey: 'kubernetes.io/hostname', labelSelector: SOLO }
+
+/** Pods of which a node takes one only, so that further ones wait until another has left. */
+function scarce(rule: (spec: PodSpec) => Partial<PodSpec>): KubeObject {
+  return withPodSpec(web({ name: 'solo', replicas: 2, cpu: '50m', graceSeconds: 4, maxUnavailable: 1 }), rule)
+}
+
+function inMain(parts: Partial<Container>): (spec: PodSpec) => Partial<PodSpec> {
+  return ({ containers }) => ({ containers: containers.map((container) => ({ ...container, ...parts })) })
+}
+
+const LARGE = inMain({ resources: { requests: { cpu: '2100m', memory: '64Mi' } } })
+
+const TIGHT: readonly (readonly KubeObject[])[] = [
+  [scarce(inMain({ ports: [{ name: 'http', containerPort: 8080, hostPort: 8080 }] }))],
+  [
+    scarce(() => ({ affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [BY_HOST] } } })),
+    withPodSpec(web({ name: 'escort', replicas: 1, cpu: '50m', graceSeconds: 2 }), () => ({
+      affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [BY_HOST] } },
+    })),
+  ],
+  [scarce(() => ({ topologySpreadConstraints: [{ ...BY_HOST, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }] }))],
+  [
+    plain('scheduling.k8s.io/v1', 'PriorityClass', 'urgent', { value: 500 }),
+    scarce(LARGE),
+    withPodSpec(web({ name: 'urgent', replicas: 0, graceSeconds: 2, maxUnavailable: 1 }), (spec) => ({
+      ...LARGE(spec),
+      priorityClassName: 'urgent',
+    })),
+  ],
+]
+
+/** The groups that end alike however fast the components are. */
+export const CALM_GROUPS: readonly (readonly KubeObject[])[] = [
   FRONT,
-  SCALED,
   stored('Delete'),
   stored('Retain'),
   DISK_OWNERS,
@@ -214,7 +271,17 @@ export const GROUPS: readonly (readonly KubeObject[])[] = [
   AGENTS,
   TEAM,
   OLD,
-  RUNS,
   OUTSIDE,
+  EXPOSED,
+  RUNS.filter(({ kind }) => kind === 'Job'),
+]
+
+export const GROUPS: readonly (readonly KubeObject[])[] = [
+  ...CALM_GROUPS,
+  SCALED,
+  RUNS,
+  FAILURES,
   OWN_KIND,
+  ...TIGHT,
+  AGENTS,
 ]

@@ -15,7 +15,7 @@ import { JOB_SUITES } from './jobs.ts'
 import { LEAVING_NODE_SUITES } from './leaving-nodes.ts'
 import { lostHosts } from './lost-hosts.ts'
 import { MEMORY_SUITES } from './memory.ts'
-import { MIDWAY_SUITES } from './midway.ts'
+import { LATER_BROAD_SUITES, MIDWAY_SUITES } from './midway.ts'
 import { NEIGHBOUR_SUITES } from './neighbours.ts'
 import { NETWORK_SUITES, PROXY_MODE_SUITES, ROUTE_SUITES } from './network.ts'
 import { QUOTA_SUITES } from './quotas.ts'
@@ -55,4 +55,5 @@ export const SUITES: SuiteList = [
   ...LEAVING_NODE_SUITES,
   ...WAY_SUITES,
   ...BOTTLENECK_SUITES,
+  ...LATER_BROAD_SUITES,
 ]

@@ -28,7 +28,7 @@ function losing(scenario: Scenario): Arbitrary<Scenario> {
       parameters: { host },
     }))
     const faults = [...scenario.faults, ...losses].toSorted((left, right) => left.atMicros - right.atMicros)
-    return { ...scenario, ...drawn, faults }
+    return { ...scenario, ...drawn, faults, scarce: true }
   })
 }
 

@@ -61,6 +61,7 @@ export const MEMORY_SUITES: SuiteList = [
     traffic: false,
     faults: { kinds: ['crash-node', 'crash-node', 'crash-process', 'slow-link'], least: 1, most: 2 },
     durationMicros: 180 * SECOND,
+    scarce: true,
   }),
   ...NODE_SUITES,
 ]

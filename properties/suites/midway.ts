@@ -2,15 +2,17 @@
  * Suites in which people act upon what is still under way, with objects of every kind that a component acts on. Like `everyday` they are
  * not made for one part of the cluster.
  */
-import fc from 'fast-check'
+import fc, { type Arbitrary } from 'fast-check'
 import { SMALL_TOPOLOGY, type Topology } from '../../src/cluster/index.ts'
-import type { KubeObject } from '../../src/objects/index.ts'
-import { Dice, type Scenario } from '../../src/trial/index.ts'
-import { GROUPS } from './every-kind.ts'
+import type { KubeObject, StatefulSet } from '../../src/objects/index.ts'
+import { even } from '../../src/trial/draw/arbitraries.ts'
+import { Dice, type Recipe, type Scenario } from '../../src/trial/index.ts'
+import { CALM_GROUPS, GROUPS } from './every-kind.ts'
 import { LEAN, SECOND, type SuiteList, suite } from './recipes.ts'
 import { varied } from './settings.ts'
+import { outages, storm, strikes, withFaults, wrongClocks } from './strikes.ts'
 
-/** Programs that take their end in different ways. */
+/** Programs that take their start and their end in different ways. */
 const PROGRAMS = fc
   .record({
     onTerm: fc.constantFrom('drain', 'lame-duck', 'exit', 'ignore'),
@@ -19,34 +21,115 @@ const PROGRAMS = fc
   .map((program): Scenario['apps'] => ({
     'registry.example/web': program,
     'registry.example/db': program,
+    'registry.example/bank': program,
+    'registry.example/solo': program,
     'registry.example/batch': { exitAfterMicros: 4 * SECOND },
+    'registry.example/failing': { exitAfterMicros: 2 * SECOND, exitCode: 3 },
   }))
 
 /** Settings that an object gets besides its own. */
 const SETTINGS_MOST = 3
+const THREE_NODES: Topology = { ...LEAN, nodes: 3 }
 
-const midway = suite('midway', 'people who act upon what is still under way, with objects of every kind', {
-  topology: fc
+function places(...bases: readonly Topology[]): Arbitrary<Topology> {
+  return fc
     .record({
-      base: fc.constantFrom<Topology>(LEAN, LEAN, { ...LEAN, nodes: 3, zones: 1 }, { ...SMALL_TOPOLOGY, zones: 1 }),
+      base: fc.constantFrom(...bases),
       proxyMode: fc.constantFrom('iptables', 'ipvs', 'nftables'),
       processing: fc.constantFrom('instant', 'timed'),
+      release: fc.constantFrom<Pick<Topology, 'kubernetes'>>({}, {}, { kubernetes: '1.35' }, { kubernetes: '1.37' }),
     })
-    .map(({ base, ...drawn }): Topology => ({ ...base, zones: 1, ...drawn })),
-  objects: fc.tuple(fc.subarray([...GROUPS], { minLength: 1, maxLength: 3 }), fc.nat()).map(([groups, seed]) => {
-    const dice = new Dice(seed, 'settings')
-    return withoutTwins(groups.flat()).map((object) => varied(object, SETTINGS_MOST, dice))
-  }),
-  apps: PROGRAMS,
-  workload: { kinds: 'midway', least: 2, most: 6 },
-  traffic: { everyMicros: SECOND },
-  faults: { least: 0, most: 3, crowded: true },
-})
-
-/** Two groups may have an object of the same name. */
-function withoutTwins(objects: readonly KubeObject[]): readonly KubeObject[] {
-  const placeOf = ({ kind, metadata }: KubeObject) => `${kind} ${metadata.namespace} ${metadata.name}`
-  return [...new Map(objects.toReversed().map((object) => [placeOf(object), object])).values()].toReversed()
+    .map(({ base, release, ...drawn }): Topology => ({ ...base, zones: 1, ...release, ...drawn }))
 }
 
-export const MIDWAY_SUITES: SuiteList = [(registry) => ({ ...midway(registry), isBroad: true, keepsSteps: true })]
+function placeOf({ kind, metadata }: KubeObject): string {
+  return `${kind} ${metadata.namespace} ${metadata.name}`
+}
+
+/** True for workloads that may run out of time, or that keep old pods when their template changes. */
+function dependsOnTiming({ kind, ...parts }: KubeObject): boolean {
+  const { type, rollingUpdate } = (parts as Partial<StatefulSet>).spec?.updateStrategy ?? {}
+  return (
+    ['Job', 'ReplicaSet', 'ReplicationController'].includes(kind) || type === 'OnDelete' || !!rollingUpdate?.partition
+  )
+}
+
+/** Some of the groups with further settings, and the steps of people who also give these objects other settings. */
+function people(groups: typeof GROUPS, kinds: 'midway' | 'declared'): Pick<Recipe, 'objects' | 'workload' | 'apps'> {
+  // Two groups may have an object of the same name.
+  const byPlace = (objects: readonly KubeObject[]) => new Map(objects.map((object) => [placeOf(object), object]))
+  const plain = byPlace(groups.flat())
+  const vary = (object: KubeObject, dice: Dice) => {
+    const other = varied(object, SETTINGS_MOST, dice)
+    return kinds === 'declared' && dependsOnTiming(other) ? object : other
+  }
+  return {
+    objects: even(0, 0x7fff_ffff).map((seed) => {
+      const dice = new Dice(seed, 'settings')
+      const chosen = Array.from({ length: dice.pick([1, 2, 2, 3, 3]) }, () => dice.pick(groups))
+      return [...byPlace(chosen.flat()).values()].map((object) => vary(object, dice))
+    }),
+    apps: PROGRAMS,
+    workload: { kinds, least: 3, most: 8, vary: (object, dice) => vary(plain.get(placeOf(object)) ?? object, dice) },
+  }
+}
+
+/** A broad suite whose scenarios are completed by `finish`. */
+function broad(
+  id: string,
+  title: string,
+  recipe: Omit<Recipe, 'name'>,
+  finish: (scenario: Scenario, dice: Dice) => Scenario,
+): SuiteList[number] {
+  return (registry) => {
+    const made = suite(id, title, { traffic: { everyMicros: SECOND }, scarce: true, ...recipe })(registry)
+    const finished = (scenario: Scenario) => finish(scenario, new Dice(Number(scenario.seed), id))
+    return { ...made, isBroad: true, keepsSteps: true, arbitrary: (options) => made.arbitrary(options).map(finished) }
+  }
+}
+
+const midway = broad(
+  'midway',
+  'people who act upon what is still under way, with objects of every kind',
+  {
+    ...people(GROUPS, 'midway'),
+    topology: places(LEAN, LEAN, THREE_NODES, THREE_NODES, SMALL_TOPOLOGY),
+    faults: { least: 0, most: 2, crowded: true },
+  },
+  (scenario, dice) => {
+    // Bounds of time hold only in a cluster that nothing disturbs.
+    if (dice.chance(1, 5)) return { ...scenario, faults: [] }
+    if (dice.chance(2, 3)) return withFaults({ ...scenario, faults: [] }, storm(scenario, dice))
+    const clocks = dice.chance(1, 8) ? wrongClocks(scenario, dice) : []
+    return withFaults(scenario, [...strikes(scenario, dice.integer(0, 3), dice), ...clocks])
+  },
+)
+
+const nodeOutages = broad(
+  'outages',
+  'the same people, while nodes are away for a minute and come back',
+  {
+    ...people(GROUPS, 'midway'),
+    topology: places(THREE_NODES, { ...LEAN, nodes: 4 }),
+    traffic: false,
+    faults: { least: 0, most: 1, crowded: true },
+    durationMicros: 120 * SECOND,
+  },
+  (scenario, dice) =>
+    withFaults(scenario, [...outages(scenario, dice), ...strikes(scenario, dice.integer(0, 1), dice)]),
+)
+
+const twins = broad(
+  'twins',
+  'people who change what they ask for, once while components are struck and once without: both runs end alike',
+  {
+    ...people(CALM_GROUPS, 'declared'),
+    topology: places(LEAN, THREE_NODES),
+    traffic: false,
+    faults: { least: 0, most: 0 },
+  },
+  (scenario, dice) => ({ ...withFaults(scenario, strikes(scenario, dice.integer(1, 3), dice)), twin: true }),
+)
+
+export const MIDWAY_SUITES: SuiteList = [(registry) => ({ ...midway(registry), turns: 4 })]
+export const LATER_BROAD_SUITES: SuiteList = [nodeOutages, twins]

@@ -17,6 +17,8 @@ import type { Dice } from '../../src/trial/index.ts'
 
 type PodSetting = (spec: PodSpec, labels: Readonly<Record<string, string>>) => Partial<PodSpec>
 
+/** A named release refuses more than a cluster without one. */
+const STRICTEST = '1.37'
 const HOST = 'kubernetes.io/hostname'
 
 /** Changes the first container. */
@@ -121,12 +123,20 @@ const ANY: readonly PodSetting[] = [
   () => ({
     tolerations: [{ key: 'example.com/maintenance', operator: 'Exists', tolerationSeconds: 4, effect: 'NoExecute' }],
   }),
+  () => ({
+    tolerations: [
+      { key: 'example.com/dedicated', operator: 'Exists' },
+      { key: 'example.com/maintenance', operator: 'Exists', tolerationSeconds: 10, effect: 'NoExecute' },
+    ],
+  }),
 ]
 
-/** Settings outside the pod template, as merge patches by kind. */
+/** Settings that only certain kinds have, as merge patches by kind. */
 const OTHERS: Readonly<Record<string, readonly object[]>> = {
   Deployment: [
     { spec: { minReadySeconds: 3 } },
+    { spec: { replicas: 1 } },
+    { spec: { progressDeadlineSeconds: 10 } },
     { spec: { revisionHistoryLimit: 0 } },
     { spec: { strategy: { type: 'Recreate', rollingUpdate: null } } },
     { spec: { strategy: { rollingUpdate: { maxSurge: '100%', maxUnavailable: 0 } } } },
@@ -138,10 +148,15 @@ const OTHERS: Readonly<Record<string, readonly object[]>> = {
     { spec: { minReadySeconds: 3 } },
     { spec: { updateStrategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } } },
     { spec: { updateStrategy: { rollingUpdate: { maxUnavailable: '100%' } } } },
+    { spec: { updateStrategy: { type: 'OnDelete', rollingUpdate: null } } },
+    { spec: { revisionHistoryLimit: 0 } },
+    { spec: { template: { spec: { nodeSelector: { tier: 'blue' } } } } },
   ],
   StatefulSet: [
     { spec: { minReadySeconds: 3 } },
     { spec: { podManagementPolicy: 'Parallel' } },
+    { spec: { replicas: 3 } },
+    { spec: { updateStrategy: { type: 'OnDelete', rollingUpdate: null } } },
     { spec: { ordinals: { start: 3 } } },
     { spec: { updateStrategy: { rollingUpdate: { partition: 1 } } } },
     { spec: { revisionHistoryLimit: 0 } },
@@ -152,6 +167,7 @@ const OTHERS: Readonly<Record<string, readonly object[]>> = {
     { spec: { backoffLimit: 0 } },
     { spec: { activeDeadlineSeconds: 20 } },
     { spec: { suspend: true } },
+    { spec: { parallelism: 1 } },
   ],
   CronJob: [
     { spec: { concurrencyPolicy: 'Replace' } },
@@ -159,22 +175,37 @@ const OTHERS: Readonly<Record<string, readonly object[]>> = {
     { spec: { successfulJobsHistoryLimit: 0 } },
     { spec: { startingDeadlineSeconds: 20 } },
     { spec: { timeZone: 'Asia/Kolkata' } },
+    { spec: { suspend: true } },
   ],
   Service: [
     { spec: { sessionAffinity: 'ClientIP', sessionAffinityConfig: { clientIP: { timeoutSeconds: 10 } } } },
     { spec: { publishNotReadyAddresses: true } },
     { spec: { internalTrafficPolicy: 'Local' } },
+    { spec: { type: 'NodePort' } },
+    { spec: { ports: [{ name: 'http', port: 81, targetPort: 8080 }] } },
+    { spec: { selector: { track: 'stable' } } },
   ],
   PodDisruptionBudget: [
     { spec: { maxUnavailable: null, minAvailable: 1 } },
     { spec: { maxUnavailable: '50%' } },
     { spec: { unhealthyPodEvictionPolicy: 'AlwaysAllow' } },
+    { spec: { selector: { matchLabels: { track: 'stable' } } } },
   ],
+  ResourceQuota: [{ spec: { hard: { pods: '9' } } }],
+  ConfigMap: [{ data: { level: 'debug' } }],
+  PersistentVolumeClaim: [{ metadata: { labels: { backup: 'daily' } } }],
   HorizontalPodAutoscaler: [
+    { spec: { minReplicas: 3 } },
     { spec: { behavior: { scaleDown: { stabilizationWindowSeconds: 0 } } } },
     { spec: { behavior: { scaleUp: { policies: [{ type: 'Pods', value: 1, periodSeconds: 15 }] } } } },
   ],
 }
+
+/** Labels and annotations of the pods. */
+const MARKS: readonly object[] = [
+  { labels: { track: 'stable' } },
+  { annotations: { 'example.com/checksum': 'c0ffee' } },
+].map((metadata) => ({ spec: { template: { metadata } } }))
 
 interface Template extends KubeObject {
   readonly spec: { readonly template: PodTemplateSpec }
@@ -187,16 +218,19 @@ export function varied(object: KubeObject, most: number, dice: Dice): KubeObject
   for (let left = dice.integer(0, most); left > 0 && kind !== undefined; left--) {
     const settings = settingsOf(result)
     if (settings.length === 0) break
-    const next = dice.pick(settings)()
-    if (validateCreate(kind as Kind, kind.defaults?.(next) ?? next).length === 0) result = next
+    // The settings of the kind itself are few beside those of pods, and come as often.
+    const own = OTHERS[result.kind]?.length ?? 0
+    const next = dice.pick(own > 0 && dice.chance(1, 3) ? settings.slice(0, own) : settings)()
+    if (validateCreate(kind as Kind, kind.defaults?.(next) ?? next, STRICTEST).length === 0) result = next
   }
   return result
 }
 
 /** Every setting that the object can get, as the object that has it. */
 export function settingsOf(object: KubeObject): readonly (() => KubeObject)[] {
-  const others = (OTHERS[object.kind] ?? []).map((patch) => () => mergePatch(object, patch) as KubeObject)
   const template = (object as Partial<Template>).spec?.template
+  const patches = [...(OTHERS[object.kind] ?? []), ...(template === undefined ? [] : MARKS)]
+  const others = patches.map((patch) => () => mergePatch(object, patch) as KubeObject)
   if (template === undefined) return others
   const endsByItself = object.kind === 'Job'
   const pods = [...ANY, ...(endsByItself ? [] : SERVING)].map((setting) => () => {

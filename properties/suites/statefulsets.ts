@@ -131,7 +131,7 @@ function withSteps(
     const made = make(registry)
     const arbitrary: Suite['arbitrary'] = (options) =>
       fc.tuple(made.arbitrary(options), steps).map(([scenario, workload]) => ({ ...scenario, workload }))
-    return { ...made, arbitrary }
+    return { ...made, arbitrary, keepsSteps: true }
   }
 }
 

@@ -11,7 +11,8 @@ export const appliedSettingsStay: PropertyDefinition = {
   id: 'applied-settings-stay',
   mode: 'always',
   claim: 'at the end every object has the settings with which it was applied last',
-  except: 'for objects that a user changed since, and the size of workloads that have an autoscaler',
+  except:
+    'for objects that a user changed since, Endpoints of a Service that has had a selector, and the size of workloads that have an autoscaler',
   source: 'kubernetes API conventions, "Spec and Status"',
   trigger: 'an applied object was there at the end, and no user had changed it since',
   catches: ['planted-careless-updates'],
@@ -19,16 +20,22 @@ export const appliedSettingsStay: PropertyDefinition = {
     const asked = new AskedObjects(cluster)
     /** Objects that a user changed after they were applied last, and the number of such changes under way. */
     const changed = new Map<string, number>()
+    /** Objects whose last steps were under way at once. */
+    const crossed = new Set<string>()
     onFact(cluster, 'step-started', ({ step }) => {
       const place = placeOf(step)
-      if (place !== undefined) changed.set(place, (changed.get(place) ?? 0) + 1)
+      if (place === undefined) return
+      const open = changed.get(place) ?? 0
+      changed.set(place, open + 1)
+      if (open > 0) crossed.add(place)
+      else crossed.delete(place)
     })
     onFact(cluster, 'step-finished', ({ step, code }) => {
       const place = placeOf(step)
       if (place === undefined) return
       const open = (changed.get(place) ?? 1) - 1
       // An apply that nothing crosses makes the object whole again.
-      if (step.kind === 'apply' && open === 0 && code >= 200 && code < 300) changed.delete(place)
+      if (step.kind === 'apply' && !crossed.has(place) && code >= 200 && code < 300) changed.delete(place)
       else changed.set(place, open)
     })
     return {
@@ -39,6 +46,7 @@ export const appliedSettingsStay: PropertyDefinition = {
           if (
             stored === undefined ||
             resource === 'nodes' ||
+            isTakenOver(stored) ||
             changed.has(`${resource}/${key}`) ||
             changed.has(resource)
           )
@@ -56,6 +64,11 @@ export const appliedSettingsStay: PropertyDefinition = {
       },
     }
   },
+}
+
+/** The controller of Endpoints takes over those of a Service that has had a selector. */
+function isTakenOver({ metadata }: KubeObject): boolean {
+  return metadata.labels?.['endpoints.kubernetes.io/managed-by'] !== undefined
 }
 
 /** The object that a step is about, as `resource/key`; the resource for one whose name only the cluster knows. */

@@ -6,6 +6,7 @@ import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { DaemonPods, isActive } from '../controllers/daemon-pods.ts'
 import { afterwards, CONTROLLER_LEASE, seconds } from '../define.ts'
 import { etcdCanServe } from '../etcd/serving.ts'
+import { excusedByScarcity, subjectOf } from './blocked.ts'
 
 /** Longer than a controller manager's caches and rate limits take. */
 const BOUND_MICROS: Micros = 30_000_000
@@ -18,7 +19,7 @@ export const daemonsOnEveryNode: PropertyDefinition = {
   source: 'documentation "DaemonSet": all (or some) nodes run a copy of a pod',
   trigger: 'there was a node for a DaemonSet',
   catches: ['planted-idle-daemonsets'],
-  monitor(cluster, report) {
+  monitor(cluster, report, scenario) {
     const pods = new DaemonPods(cluster, (_before, after, { metadata }) => {
       const owner = metadata.ownerReferences?.find(({ controller }) => controller === true)
       if (after === undefined) look(cluster.truth.get('daemonsets', `${metadata.namespace}/${owner?.name}`))
@@ -62,7 +63,9 @@ export const daemonsOnEveryNode: PropertyDefinition = {
     return {
       onEnd() {
         if (!etcdCanServe(cluster)) return
+        const excused = excusedByScarcity(cluster, scenario)
         for (const set of cluster.truth.list('daemonsets')) {
+          if (excused.has(subjectOf(set))) continue
           for (const node of placesOf(cluster, set).filter((name) => !cluster.isLost(name))) {
             const present = pods.on(set.metadata.uid as string, node).filter(isActive)
             if (present.length === 1 && present[0]?.readySince !== undefined) continue

@@ -1,9 +1,12 @@
 /**
  * Objects that a controller has dropped from its queue after 15 failures in a row. As upstream, they stay as they are until
- * they change (kubernetes#99345: a cache that is stale for long has the same effect as other failures).
+ * they change (kubernetes#99345: a cache that is stale for long has the same effect as other failures). The garbage collector may also lose
+ * track of an object that is deleted twice.
  */
 import type { Cluster } from '../../src/cluster/index.ts'
+import type { KubeObject } from '../../src/objects/index.ts'
 import { onFact } from '../define.ts'
+import { subjectOf } from './blocked.ts'
 
 /** Controllers whose queue drops a key, and the kind that the key names. */
 const DROPPED_KINDS: Readonly<Record<string, string>> = { deployment: 'deployment', endpointslice: 'service' }
@@ -16,6 +19,12 @@ export class DroppedKeys {
     onFact(cluster, 'sync-given-up', ({ controller, key }) => {
       dropped.add(`${DROPPED_KINDS[controller]} ${key}`)
     })
+    // The garbage collector acts when a finalizer of its own appears. After a new list it may not see that one went and came back.
+    onFact(cluster, 'step-started', ({ step }, at) => {
+      if (!('propagationPolicy' in step) || !cluster.calm.disturbedSince(at)) return
+      for (const object of cluster.truth.list(step.resource) as Iterable<KubeObject>)
+        if (object.metadata.deletionTimestamp !== undefined) dropped.add(subjectOf(object))
+    })
     onFact(cluster, 'sync-failed', ({ controller, key }) => {
       dropped.delete(`${DROPPED_KINDS[controller]} ${key}`)
     })
@@ -25,6 +34,10 @@ export class DroppedKeys {
     onFact(cluster, 'deployment-progress', ({ deployment }) => {
       dropped.delete(`deployment ${deployment}`)
     })
+  }
+
+  get isEmpty(): boolean {
+    return this.#dropped.size === 0
   }
 
   /** `subject`: kind and key, such as `deployment default/web`. */

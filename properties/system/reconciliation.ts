@@ -8,6 +8,7 @@ import { parseTime } from '../../src/objects/base/time.ts'
 import { isPodReady, keyOf, WORKLOADS } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { etcdCanServe } from '../etcd/serving.ts'
+import { excusedByScarcity, subjectOfGap } from './blocked.ts'
 import { DroppedKeys } from './dropped.ts'
 import { awaitsEvictions } from './late-evictions.ts'
 
@@ -16,7 +17,7 @@ export const reconciliation: PropertyDefinition = {
   mode: 'always',
   claim: 'after all faults have healed, the cluster reaches its desired state and keeps it',
   except:
-    'for objects that their controller gave up after 15 failures, Jobs that a fast clock made start in the future, and pods on lost nodes that no controller manager has led long enough to evict; and if etcd can no longer serve the API servers',
+    'for objects that their controller gave up after 15 failures, pods without room in a scenario that is scarce, Jobs that a fast clock made start in the future, and pods on lost nodes that no controller manager has led long enough to evict; and if etcd can no longer serve the API servers',
   source:
     'Anvil (OSDI 2024), eventually stable reconciliation; kubernetes level-triggered controllers; kubernetes#99345 (what is stale for long is dropped like any other failure)',
   trigger: 'the quiet phase began with a workload in the cluster',
@@ -26,23 +27,24 @@ export const reconciliation: PropertyDefinition = {
     'scheduler-counts-deleted-pods',
     'ds-misscheduled-stays',
   ],
-  monitor(cluster, report) {
+  monitor(cluster, report, scenario) {
     const dropped = new DroppedKeys(cluster)
     return {
       onQuiet() {
         if (WORKLOADS.some(({ resource }) => cluster.truth.count(resource) > 0)) report.reached()
       },
       onEnd() {
+        const excused = excusedByScarcity(cluster, scenario)
         const missing = cluster
           .unconverged()
-          .map((gap) => ({ gap, subject: subjectOf(gap) }))
-          .filter(({ subject }) => !dropped.has(subject) && !startsLater(cluster, subject))
+          .map((gap) => ({ gap, subject: subjectOfGap(gap) }))
+          .filter(({ subject }) => !dropped.has(subject) && !excused.has(subject) && !startsLater(cluster, subject))
           .map(({ gap }) => gap)
         const [first] = missing
         if (first === undefined || !etcdCanServe(cluster) || awaitsEvictions(cluster)) return
         report.fail({
-          subject: subjectOf(first),
-          about: ['pods', ...podsNotReady(cluster.truth, subjectOf(first))],
+          subject: subjectOfGap(first),
+          about: ['pods', ...podsNotReady(cluster.truth, subjectOfGap(first))],
           shape: shapeOf(first),
           message: `at the end of the quiet phase ${first}${missing.length > 1 ? `, and ${missing.length - 1} more ${missing.length > 2 ? 'things are' : 'thing is'} not as asked` : ''}`,
           details: missing,
@@ -66,11 +68,6 @@ function startsLater({ truth, kernel }: Cluster, subject: string): boolean {
   const [kind, key = ''] = subject.split(' ')
   const startTime = kind === 'job' ? truth.get('jobs', key)?.status?.startTime : undefined
   return startTime !== undefined && parseTime(startTime) > EPOCH_UNIX_MICROS + kernel.now
-}
-
-/** "deployment default/web: ..." is about "deployment default/web". */
-function subjectOf(gap: string): string {
-  return gap.split(' ').slice(0, 2).join(' ').replace(/:$/, '')
 }
 
 /** The kind of gap, without names and numbers, so that failures of one kind share a signature. */

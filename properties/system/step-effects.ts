@@ -58,6 +58,8 @@ export function effectOf(step: WorkloadStep, { truth, topology }: Cluster): Effe
       return asks('nodes', step.node, { spec: { unschedulable: null } })
     case 'patch': {
       const kind = RESOURCES[step.resource]
+      // The port 0 asks the API server to choose one.
+      if (/[nN]odePort":0/.test(JSON.stringify(step.patch))) return undefined
       return kind && asks(step.resource, keyFor(kind.namespaced, step.namespace, step.name), step.patch)
     }
     case 'apply': {

@@ -29,6 +29,7 @@ interface Open {
   /** The uid of the object that the step found. */
   readonly uid: string | undefined
   isSeen: boolean
+  readonly isApply: boolean
   readonly since: Micros
 }
 
@@ -36,7 +37,8 @@ export const stepsTakeEffect: PropertyDefinition = {
   id: 'steps-take-effect',
   mode: 'always',
   claim: 'every step of a user succeeds within 30 s and changes the object as requested',
-  except: 'for drains, rolling updates and changes that are reverted; and while the cluster is disturbed',
+  except:
+    'for drains, rolling updates, changes that are reverted and applies that another step crosses; and while the cluster is disturbed',
   source: 'kubernetes API conventions, "Verbs on Resources"; kubectl v1.33',
   trigger: 'the API accepted a step',
   catches: ['planted-hasty-answers'],
@@ -60,8 +62,15 @@ export const stepsTakeEffect: PropertyDefinition = {
       const one: Open = {
         since: cluster.kernel.now,
         effect,
+        isApply: step.kind === 'apply',
         uid: stored?.metadata.uid,
         isSeen: effect?.isThere(stored) ?? true,
+      }
+      // An apply reads the object and then patches what differs, so a change in between may leave a mixture.
+      for (const other of open.values()) {
+        if (other.effect?.resource !== effect?.resource || other.effect?.key !== effect?.key) continue
+        other.isSeen ||= other.isApply
+        one.isSeen ||= one.isApply
       }
       open.set(id, one)
       const { since } = one

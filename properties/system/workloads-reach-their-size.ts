@@ -9,13 +9,13 @@ import {
   type LabelSelector,
   type Labels,
   type Pod,
-  type PodTemplateSpec,
   SCALABLE_WORKLOADS,
   selectorMatches,
 } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { etcdCanServe } from '../etcd/serving.ts'
 import { AskedObjects } from './asked.ts'
+import { excusedByScarcity, subjectOf } from './blocked.ts'
 import { DroppedKeys } from './dropped.ts'
 import { awaitsEvictions } from './late-evictions.ts'
 
@@ -24,7 +24,6 @@ interface Sized extends KubeObject {
   readonly spec: {
     readonly replicas?: number
     readonly selector?: LabelSelector | Labels
-    readonly template: PodTemplateSpec
   }
 }
 
@@ -33,25 +32,26 @@ export const workloadsReachTheirSize: PropertyDefinition = {
   mode: 'always',
   claim: 'after all faults have healed, every workload has as many ready pods as it requests',
   except:
-    'for workloads that their controller gave up after 15 failures, StatefulSets with pods on a lost node, pods whose claim is being deleted while another pod uses it, and pods on lost nodes that no controller manager has led long enough to evict; and if etcd can no longer serve the API servers',
+    'for workloads that their controller gave up after 15 failures, pods without room in a scenario that is scarce, StatefulSets with pods on a lost node, pods whose claim is being deleted while another pod uses it, and pods on lost nodes that no controller manager has led long enough to evict; and if etcd can no longer serve the API servers',
   source: 'documentation "Deployments" and "ReplicaSet": a stable set of replica pods runs at any given time',
   trigger: 'a Deployment, ReplicaSet, StatefulSet or ReplicationController that was applied was there at the end',
   catches: ['planted-idle-replicasets', 'planted-refused-lists'],
-  monitor(cluster, report) {
+  monitor(cluster, report, scenario) {
     const asked = new AskedObjects(cluster)
     const dropped = new DroppedKeys(cluster)
     const isLost = (node: string | undefined) => node !== undefined && cluster.isLost(node)
     return {
       onEnd() {
         const held = heldByClaims(cluster.truth)
+        const excused = excusedByScarcity(cluster, scenario)
         for (const { resource, key, object } of asked.wanted()) {
           const kind = SCALABLE_WORKLOADS.find((one) => one.resource === resource)
           if (kind === undefined) continue
           const stored = cluster.truth.get(kind.resource, key) as Sized | undefined
           if (stored === undefined || stored.metadata.deletionTimestamp !== undefined) continue
-          if (held.has(stored.metadata.uid ?? '')) continue
+          if (held.has(stored.metadata.uid ?? '') || excused.has(subjectOf(stored))) continue
           report.reached()
-          const selector = selectorOf(object as Sized)
+          const selector = selectorOf(object as Sized, stored)
           const { replicas = 1 } = stored.spec
           const ready = readyPods(cluster.truth.list('pods'), stored.metadata.namespace, selector)
           if (ready >= replicas || dropped.has(`${object.kind.toLowerCase()} ${key}`) || !etcdCanServe(cluster))
@@ -74,9 +74,10 @@ export const workloadsReachTheirSize: PropertyDefinition = {
   },
 }
 
-function selectorOf({ kind, spec: { selector, template } }: Sized): LabelSelector {
+/** A ReplicationController without a selector keeps the labels of its first template as one. */
+function selectorOf({ kind, spec: { selector } }: Sized, stored: Sized): LabelSelector {
   if (kind !== 'ReplicationController') return selector as LabelSelector
-  return { matchLabels: (selector as Labels | undefined) ?? template.metadata?.labels }
+  return { matchLabels: (selector ?? stored.spec.selector) as Labels }
 }
 
 function readyPods(pods: Iterable<Pod>, namespace: string | undefined, selector: LabelSelector): number {

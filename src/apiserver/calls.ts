@@ -25,6 +25,7 @@ const REQUEST_TIMEOUT_MICROS: Micros = MINUTE
 /** Calls under way at once before 429. Watches do not count. */
 const READS_IN_FLIGHT_MAX = 400
 const WRITES_IN_FLIGHT_MAX = 200
+const TOO_MANY = tooManyRequests('too many requests, please try again later', 1)
 const EXPIRE = 1
 /** The client number of calls that the server makes for itself. */
 const NOBODY: ProcessId = -1
@@ -78,8 +79,17 @@ export class Calls implements TimerTarget {
     this.#run(call, out)
   }
 
-  #refuse(from: ProcessId, { id, user, request }: ApiCall, out: Out): void {
-    const status = tooManyRequests('too many requests, please try again later', 1)
+  /** Fault: the call fails before it has begun. */
+  fail(from: ProcessId, call: ApiCall, out: Out): void {
+    this.#refuse(
+      from,
+      call,
+      out,
+      failure(500, 'InternalError', 'Internal error occurred: the request could not be served'),
+    )
+  }
+
+  #refuse(from: ProcessId, { id, user, request }: ApiCall, out: Out, status = TOO_MANY): void {
     const response: ApiResponse = { code: status.code, body: status }
     this.#noteHandled(user, request, response, out)
     out.stream(from, { type: 'api-reply', id, response } as Message)

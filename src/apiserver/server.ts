@@ -5,7 +5,7 @@
  */
 import { Backlog } from '../kernel/backlog.ts'
 import type { Machine, Message, Out, ProcessId } from '../kernel/machine.ts'
-import type { ApiCall, ApiMessage, Resource } from '../objects/index.ts'
+import type { ApiCall, ApiMessage, ApiRequest, Resource } from '../objects/index.ts'
 import { QuotaState } from './admission/quota-state.ts'
 import type { WatchCache } from './cache.ts'
 import { Caches } from './caches.ts'
@@ -21,6 +21,8 @@ import { keepSystemObjects } from './system-objects.ts'
 
 export class ApiServer implements Machine {
   readonly options: CompleteApiServerOptions
+  /** Fault: a request fails with 500 if one of these is true of it. */
+  readonly failingRequests = new Set<(client: ProcessId, request: ApiRequest) => boolean>()
   readonly #connections: Connections
   readonly #caches: Caches
   readonly #watches: ClientWatches
@@ -73,7 +75,9 @@ export class ApiServer implements Machine {
     const api = message as ApiMessage
     switch (api.type) {
       case 'api-call':
-        if (this.#backlog === undefined) this.#calls.receive(from, api, out)
+        if (this.failingRequests.size > 0 && [...this.failingRequests].some((fails) => fails(from, api.request)))
+          this.#calls.fail(from, api, out)
+        else if (this.#backlog === undefined) this.#calls.receive(from, api, out)
         else this.#backlog.add({ from, call: api }, out)
         return
       case 'api-cancel':

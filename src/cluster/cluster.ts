@@ -34,6 +34,7 @@ import { isEtcdStep, type TrafficClient, type WorkloadStep } from './workload.ts
 const QUIET_MICROS: Micros = 5 * SECOND
 
 export class Cluster {
+  readonly options: ClusterOptions
   readonly topology: Topology
   readonly kernel: Kernel
   readonly truth: Truth
@@ -49,6 +50,7 @@ export class Cluster {
   readonly #lastOfEvents: ProcessId
 
   constructor(options: ClusterOptions) {
+    this.options = options
     this.topology = options.topology
     this.kernel = new Kernel({
       seed: options.seed,

@@ -1,10 +1,10 @@
 /** Finds objects that wait for something that never comes, so that nothing more is to be expected of them. */
-import { claimKeysOf, type KubeObject } from '../objects/index.ts'
+import { claimKeysOf, isPodReady, isPodTerminal, type KubeObject } from '../objects/index.ts'
 import type { Truth } from './truth.ts'
 
 /**
  * The uids of workloads that cannot reach their size because of a PersistentVolumeClaim, with those that own them: the claim was deleted
- * while a pod uses it, so it stays until that pod is gone, and no further pod gets it. Models kubernetes
+ * while a pod uses it, so it stays until that pod is gone, and no further pod is placed or started with it. Models kubernetes
  * pkg/scheduler/framework/plugins/volumebinding and pkg/controller/volume/pvcprotection, v1.33.
  */
 export function heldByClaims(truth: Truth): ReadonlySet<string> {
@@ -15,7 +15,8 @@ export function heldByClaims(truth: Truth): ReadonlySet<string> {
       leaving.add(`${claim.metadata.namespace}/${claim.metadata.name}`)
   if (leaving.size === 0) return held
   for (const pod of truth.list('pods'))
-    if (pod.spec.nodeName === undefined && claimKeysOf(pod).some((key) => leaving.has(key))) addOwners(held, pod)
+    if (!isPodReady(pod) && !isPodTerminal(pod) && claimKeysOf(pod).some((key) => leaving.has(key)))
+      addOwners(held, pod)
   for (const set of truth.list('replicasets')) if (held.has(set.metadata.uid ?? '')) addOwners(held, set)
   return held
 }

@@ -134,6 +134,7 @@ export {
   shrinkFailure,
 } from './shrink/shrink.ts'
 export {
+  broadTurns,
   featuresOf,
   type LearningStrategy,
   laneOf,

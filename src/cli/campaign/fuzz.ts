@@ -14,6 +14,7 @@ import {
   type Block,
   type BlockPlan,
   blocksOf,
+  broadTurns,
   Campaign,
   type CorpusEntry,
   type CorpusName,
@@ -322,7 +323,7 @@ async function search(work: Work): Promise<void> {
     strategy === PORTFOLIO_STRATEGY
       ? new PortfolioBlocks({
           ...plan0,
-          broad: suites.filter((id) => session.registry.suites.get(id)?.isBroad),
+          broad: broadTurns(suites.flatMap((id) => session.registry.suites.get(id) ?? [])),
           past: past?.lanes ?? new Map(),
           isStopped,
           onLane: (record) => journal.lane(record),

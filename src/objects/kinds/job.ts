@@ -171,7 +171,9 @@ function jobGaps(job: Job, view: RestView): readonly string[] {
   if (ended !== undefined) return [`${name} has not counted pod ${ended.metadata.name}, which has ended`]
   const wanted = wantedPods(job, owned, view)
   if (active.length !== wanted) return [`${name} has ${active.length} pods, wants ${wanted}`]
-  if (wanted === 0 && spec.parallelism !== 0) return [`${name} has all completions and has not finished`]
+  // A Job ends only after its last pod, and a pod on a lost node never stops.
+  const isHeld = owned.some((pod) => !isPodTerminal(pod) && view.isLost(pod.spec.nodeName ?? ''))
+  if (wanted === 0 && spec.parallelism !== 0 && !isHeld) return [`${name} has all completions and has not finished`]
   const idle = active.find((pod) => pod.status?.phase !== 'Running')
   return idle === undefined ? [] : [`${name} waits for pod ${idle.metadata.name} to run`]
 }

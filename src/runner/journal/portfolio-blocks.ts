@@ -24,7 +24,7 @@ export interface LaneRecord {
 
 export interface PortfolioPlan {
   readonly suites: readonly string[]
-  /** Those of them that get a larger share. */
+  /** Those of them that get a larger share, each once for every turn that it has. */
   readonly broad: readonly string[]
   readonly defects: readonly string[]
   readonly seed: number

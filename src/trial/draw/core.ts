@@ -14,6 +14,9 @@ import { even } from './arbitraries.ts'
 /** The hosts that the quiet phase heals, and the condition of the others. Empty if it heals all. */
 export type CoreOfScenario = Pick<Scenario, 'core' | 'unhealed'>
 
+/** Keeps the rounds of a host that flaps out of step with retries: a request that is repeated every 20 s could meet every cut. */
+const OFF_BEAT_MICROS = 700_000
+
 /** All hosts that may be left out. */
 export function hostsOf(topology: Topology): readonly string[] {
   const { etcdMembers, masters, nodes } = namesOf(topology)
@@ -50,7 +53,7 @@ function conditionArbitrary(host: string): Arbitrary<UnhealedCondition | undefin
       weight: 2,
       arbitrary: fc
         .tuple(seconds(1, longestCutOf(host) / SECOND), seconds(10, 30))
-        .map(([cutMicros, wholeMicros]) => ({ kind: 'flapping', cutMicros, wholeMicros }) as const),
+        .map(([cutMicros, whole]) => ({ kind: 'flapping', cutMicros, wholeMicros: whole + OFF_BEAT_MICROS }) as const),
     },
     { weight: 1, arbitrary: even(5, 30).map((percent) => ({ kind: 'lossy', lossPpm: percent * 10_000 }) as const) },
   )

@@ -12,7 +12,7 @@ import { Dice } from './dice.ts'
 import { type EtcdClientOptions, etcdClientsArbitrary } from './etcd-clients.ts'
 import { crowded } from './everyday/crowd.ts'
 import { everydayArbitrary } from './everyday/everyday.ts'
-import { midwayArbitrary } from './everyday/midway.ts'
+import { type MidwayOptions, midwayArbitrary } from './everyday/midway.ts'
 import { faultsArbitrary } from './faults.ts'
 
 /**
@@ -37,10 +37,12 @@ export interface Recipe {
   }
   /**
    * `kinds: 'any'`: everything that people do with kubectl, upon any object. `midway`: the same in pairs that meet, and in the end
-   * everything is applied again.
+   * everything is applied again. `declared`: of these, only steps whose result does not depend on how fast the components are.
    */
   readonly workload?: {
-    readonly kinds?: readonly DrawnStepKind[] | 'any' | 'midway'
+    readonly kinds?: readonly DrawnStepKind[] | 'any' | 'midway' | 'declared'
+    /** For `midway` and `declared`: draws another form of an object, which people apply and which stays. */
+    readonly vary?: MidwayOptions['vary']
     readonly least?: number
     readonly most?: number
   }
@@ -65,6 +67,8 @@ export interface Recipe {
   readonly properties?: readonly string[]
   /** The quiet phase heals only a part of the cluster, drawn for each scenario. Default: false. */
   readonly losesHosts?: boolean
+  /** As in a scenario. */
+  readonly scarce?: true
 }
 
 const DEFAULT_QUIET_START: Micros = 20 * SECOND
@@ -109,6 +113,7 @@ export function scenarioArbitrary(registry: Registry, recipe: Recipe): Arbitrary
             faults,
             durationMicros,
             ...core,
+            ...(recipe.scarce === undefined ? {} : { scarce: recipe.scarce }),
             settleMicros: recipe.settleMicros ?? LONGEST_SETTLE_MICROS,
             properties: recipe.properties ?? [],
             defects: [],
@@ -123,9 +128,10 @@ function steps(
   options: Window & { readonly objects: readonly KubeObject[] },
 ): Arbitrary<readonly WorkloadStep[]> {
   if (workload === undefined) return fc.constant([])
-  const { kinds, ...count } = workload
+  const { kinds, vary, ...count } = workload
   if (kinds === 'any') return everydayArbitrary(topology, { ...options, ...count })
-  if (kinds === 'midway') return midwayArbitrary(topology, { ...options, ...count })
+  if (kinds === 'midway' || kinds === 'declared')
+    return midwayArbitrary(topology, { ...options, ...count, vary, isDeclared: kinds === 'declared' })
   return workloadArbitrary(topology, { ...options, ...count, ...(kinds === undefined ? {} : { kinds }) })
 }
 

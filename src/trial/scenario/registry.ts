@@ -163,6 +163,8 @@ export interface Suite {
   readonly keepsCluster?: boolean
   /** It is not made for one part of the cluster, so a campaign over all suites gives it a large share. Default: false. */
   readonly isBroad?: boolean
+  /** The number of turns that a broad suite has while each of the other broad ones has one. Default: 1. */
+  readonly turns?: number
   /** The steps of a scenario belong together: no strategy leaves some of them out. Default: false. */
   readonly keepsSteps?: boolean
   /** Scenarios without defects and with all properties; `seed` of the scenario is part of the value and does not shrink. */

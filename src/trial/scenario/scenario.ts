@@ -80,6 +80,13 @@ export interface Scenario {
    * converge all the same.
    */
   readonly unhealed?: UnhealedHosts
+  /**
+   * Steps and losses may leave pods without a node that can take them, or without their disk. Such pods and their workloads need not get
+   * ready. Default: they must.
+   */
+  readonly scarce?: true
+  /** The run is played a second time without its faults, and both must end alike. Default: it is played once. */
+  readonly twin?: true
   /** Latencies of network and disk: drawn from the seed (the default), or each at its mean; the last step of shrinking. */
   readonly jitter?: 'drawn' | 'mean'
   /**

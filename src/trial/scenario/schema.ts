@@ -286,6 +286,8 @@ export const SCENARIO_SCHEMA = {
     settleMicros: micros,
     'core?': { type: 'array', items: text, minItems: 1, uniqueItems: true },
     'unhealed?': { type: 'object', minProperties: 1, additionalProperties: unhealedCondition },
+    'scarce?': { const: true },
+    'twin?': { const: true },
     'jitter?': { enum: ['drawn', 'mean'] },
     'schedule?': schedule,
     properties: { type: 'array', items: text },

@@ -1,6 +1,9 @@
-/** Whose turn it is: every suite and every strategy, and a quarter of the lanes for the broad suite. */
+/** Whose turn it is: every suite and every strategy, and half of the trials for the broad suites. */
+import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { turnsOf } from './portfolio.ts'
+import type { Suite } from '../scenario/registry.ts'
+import { fakeScenario } from '../testing.ts'
+import { broadTurns, turnsOf } from './portfolio.ts'
 
 /** The first lanes after the opening. */
 function first(count: number, suites: readonly string[], broad: readonly string[] = []): string[] {
@@ -9,13 +12,13 @@ function first(count: number, suites: readonly string[], broad: readonly string[
   return Array.from({ length: count }, () => turns.next().value).map((turn) => `${turn?.suite} ${turn?.strategy}`)
 }
 
-test('a campaign begins with twelve trials of each broad suite, then two of every other', () => {
+test('a campaign begins with six trials of each broad suite, then one of every other', () => {
   const turns = turnsOf(['a', 'wide', 'b'], ['wide'])
   const opening = Array.from({ length: 3 }, () => turns.next().value)
   expect(opening.map((turn) => `${turn?.suite} ${turn?.strategy} ${turn?.trials}`)).toEqual([
-    'wide swarm 12',
-    'a swarm 2',
-    'b swarm 2',
+    'wide swarm 6',
+    'a swarm 1',
+    'b swarm 1',
   ])
   expect(turns.next().value?.trials).toBeUndefined()
 })
@@ -24,12 +27,28 @@ test('each round has a lane of every suite, and the strategies of a suite change
   expect(first(6, ['a', 'b'])).toEqual(['a swarm', 'b targeted', 'a targeted', 'b swarm', 'a swarm', 'b swarm'])
 })
 
-test('a broad suite has the first lane and a quarter of all, with every strategy', () => {
-  const lanes = first(40, ['a', 'b', 'wide', 'c', 'd', 'e', 'f'], ['wide'])
-  expect(lanes.slice(0, 8).map((lane) => lane.split(' ')[0])).toEqual(['wide', 'a', 'b', 'c', 'wide', 'd', 'e', 'f'])
-  expect(lanes.filter((lane) => lane.startsWith('wide'))).toHaveLength(10)
+test('a broad suite has a lane before every second short lane of the first round, and then before each', () => {
+  const lanes = first(14, ['a', 'b', 'wide', 'c', 'd'], ['wide'])
+  expect(lanes.map((lane) => lane.split(' ')[0]).join(' ')).toBe('wide a b wide c d wide a wide b wide c wide d')
   expect(lanes).toContain('wide swarm')
   expect(lanes).toContain('wide targeted')
+})
+
+test('a broad suite with several turns has them between those of the others, and opens once', () => {
+  const suite = (id: string, more: Partial<Suite>): Suite => ({
+    id,
+    title: id,
+    arbitrary: () => fc.constant(fakeScenario()),
+    ...more,
+  })
+  const broad = broadTurns([
+    suite('a', {}),
+    suite('wide', { isBroad: true, turns: 2 }),
+    suite('far', { isBroad: true }),
+  ])
+  expect(broad).toEqual(['wide', 'wide', 'far'])
+  const turns = turnsOf(['a', 'wide', 'far'], broad)
+  expect(Array.from({ length: 3 }, () => turns.next().value?.suite)).toEqual(['wide', 'far', 'a'])
 })
 
 test('a broad suite alone is as any other, and no suite has no turn', () => {

@@ -2,6 +2,7 @@
  * Suites and strategies take turns in a campaign, a lane each. An order that favours what has found most so far is not worth its
  * weight: with seven bugs in ten suites it found the same number of kinds of failure in as many trials, and 1 to 3 % more states.
  */
+import type { Suite } from '../scenario/registry.ts'
 import type { StrategyId } from './strategy.ts'
 
 /**
@@ -11,15 +12,11 @@ import type { StrategyId } from './strategy.ts'
  */
 export const PORTFOLIO: readonly StrategyId[] = ['swarm', 'targeted', 'swarm']
 
-/**
- * Before this many lanes of other suites comes one of a broad suite, so the broad ones get a quarter. They find things sooner, the
- * others find more in the end; with this share both find nearly as much as each would alone.
- */
-const BROAD_LANE_EVERY = 3
-
 /** A campaign begins with so many trials of every suite: a minute is too short for a whole lane of each. The broad ones come first. */
-const OPENING_TRIALS = 2
-const BROAD_OPENING_TRIALS = 12
+const OPENING_TRIALS = 1
+const BROAD_OPENING_TRIALS = 6
+/** Beside broad suites the others have short lanes in the first round, so that a few minutes reach them all. */
+const SHORT_TRIALS = 8
 
 /** The suite and strategy of a lane. */
 export interface Turn {
@@ -29,20 +26,36 @@ export interface Turn {
   readonly trials?: number
 }
 
-/** Lanes without end. After a few trials of every suite, each round has one lane of each, and those of the broad suites between them. */
+/** The ids of the broad suites in the order of their turns. A suite with several turns has them between those of the others. */
+export function broadTurns(suites: readonly Suite[]): readonly string[] {
+  const broad = suites.filter(({ isBroad }) => isBroad === true)
+  const places = broad.flatMap(({ id, turns = 1 }, index) =>
+    Array.from({ length: turns }, (_, turn) => ({ id, place: (turn + index / broad.length) / turns })),
+  )
+  return places.toSorted((left, right) => left.place - right.place).map(({ id }) => id)
+}
+
+/**
+ * Lanes without end. After a few trials of every suite, each round has one lane of each, and those of the broad suites between them.
+ * The broad suites get half of the trials: they find the bugs that no suite was written for.
+ */
 export function* turnsOf(suites: readonly string[], broad: readonly string[]): Generator<Turn, void> {
   const others = suites.filter((suite) => !broad.includes(suite))
-  const opening = (suite: string, trials: number): Turn => ({ suite, strategy: PORTFOLIO[0]!, trials })
+  const drawn = (suite: string, trials: number): Turn => ({ suite, strategy: PORTFOLIO[0]!, trials })
   if (suites.length > 1) {
-    for (const suite of broad) yield opening(suite, BROAD_OPENING_TRIALS)
-    for (const suite of others) yield opening(suite, OPENING_TRIALS)
+    for (const suite of new Set(broad)) yield drawn(suite, BROAD_OPENING_TRIALS)
+    for (const suite of others) yield drawn(suite, OPENING_TRIALS)
   }
   const strategyAt = (turn: number) => PORTFOLIO[turn % PORTFOLIO.length] as StrategyId
+  const isMixed = others.length > 0 && broad.length > 0
+  let broadLanes = 0
   for (let round = 0; suites.length > 0; round++)
-    for (const [index, suite] of (others.length > 0 ? others : suites).entries()) {
-      const turn = index / BROAD_LANE_EVERY
-      const wide = others.length > 0 && Number.isInteger(turn) ? broad[turn % broad.length] : undefined
-      if (wide !== undefined) yield { suite: wide, strategy: strategyAt(turn + round) }
-      yield { suite, strategy: strategyAt(index + round) }
+    for (const [index, suite] of (others.length > 0 ? others : broad).entries()) {
+      const isShort = isMixed && round === 0
+      if (isMixed && (!isShort || index % 2 === 0)) {
+        const place = broadLanes % broad.length
+        yield { suite: broad[place] as string, strategy: strategyAt(place + Math.floor(broadLanes++ / broad.length)) }
+      }
+      yield isShort ? drawn(suite, SHORT_TRIALS) : { suite, strategy: strategyAt(index + round) }
     }
 }

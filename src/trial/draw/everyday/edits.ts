@@ -66,6 +66,11 @@ export function drawEdit(kind: AnyKind, object: KubeObject, dice: Dice, release?
   return undefined
 }
 
+/** True if the API accepts this change of an object. */
+export function mayBecome(kind: AnyKind, before: KubeObject, after: KubeObject, release?: KubernetesRelease): boolean {
+  return errorsOf(kind, after, before, release).length === 0
+}
+
 /** The mistakes that the API finds in a changed object. */
 function errorsOf(
   kind: AnyKind,
@@ -113,7 +118,7 @@ function drawPath(
 }
 
 /** The values that validation lists for a field whose value it does not know. */
-function supportedValues(
+export function supportedValues(
   kind: AnyKind,
   object: KubeObject,
   keys: readonly Key[],

@@ -1,6 +1,7 @@
 /** Moves that meet: the second comes soon after the first, upon the same object or one that belongs to it. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { mergePatch } from '../../../apiserver/merge-patch.ts'
 import { deploymentOf, serviceOf } from '../../../cluster/testing.ts'
 import { SMALL_TOPOLOGY } from '../../../cluster/topology.ts'
 import type { WorkloadStep } from '../../../cluster/workload.ts'
@@ -28,6 +29,17 @@ test('in the end everything is applied until it is there', () => {
     expect(times).toEqual(times.toSorted((a, b) => a - b))
     expect(times.every((at) => at >= window.fromMicros && at <= window.toMicros)).toBe(true)
   }
+})
+
+test('an object may end in another form, but only in one that the API lets it take', () => {
+  const formsOf = (vary: (object: KubeObject) => KubeObject) => {
+    const arbitrary = midwayArbitrary(SMALL_TOPOLOGY, { ...window, objects: OBJECTS.slice(0, 1), vary })
+    const steps = fc.sample(arbitrary, { numRuns: 40, seed: 4 }).flat()
+    return new Set(steps.flatMap((step) => (isLast(step) && 'object' in step ? [JSON.stringify(step.object)] : [])))
+  }
+  const patched = (patch: object) => (object: KubeObject) => mergePatch(object, patch) as KubeObject
+  expect(formsOf(patched({ spec: { minReadySeconds: 3 } })).size).toBe(2)
+  expect(formsOf(patched({ spec: { selector: { matchLabels: { app: 'other' } } } })).size).toBe(1)
 })
 
 test('two moves come within seconds, many within a fraction of one', () => {

@@ -6,11 +6,13 @@ import type { Arbitrary } from 'fast-check'
 import { namesOf, servedBy, type Topology } from '../../../cluster/topology.ts'
 import type { WorkloadStep } from '../../../cluster/workload.ts'
 import { MILLISECOND, type Micros, SECOND } from '../../../kernel/time.ts'
-import { type KubeObject, neededKinds } from '../../../objects/index.ts'
+import { type KubeObject, neededKinds, resourceOfKind, sameValue } from '../../../objects/index.ts'
 import { even, inOrder } from '../arbitraries.ts'
 import { Dice } from '../dice.ts'
+import { mayBecome } from './edits.ts'
 import type { EverydayOptions } from './everyday.ts'
-import { MOVES, type Move, type MoveStep, pickMove, type Scene } from './moves.ts'
+import { DECLARING_MOVES, MOVES, type Move, type MoveStep, pickMove, type Scene } from './moves.ts'
+import { NEARBY_MOVES, reconfigure } from './nearby.ts'
 
 /**
  * The time between the first move and the second: while requests are on their way, while controllers act, while containers start or
@@ -27,54 +29,77 @@ const LAST_MICROS: Micros = 4 * SECOND
 const BETWEEN_MICROS: Micros = 20 * MILLISECOND
 const ATTEMPTS = 20
 
-export function midwayArbitrary(topology: Topology, options: EverydayOptions): Arbitrary<readonly WorkloadStep[]> {
-  const { objects, fromMicros, toMicros, least = 1, most = 3 } = options
+const ANY_MOVES = [...MOVES, ...NEARBY_MOVES]
+
+export interface MidwayOptions extends EverydayOptions {
+  /** Draws another form of an object. Half of the objects have such a form in the end. Default: all end as they began. */
+  readonly vary?: ((object: KubeObject, dice: Dice) => KubeObject) | undefined
+  /** Only moves whose result does not depend on how fast the components are. Default: false. */
+  readonly isDeclared?: boolean
+}
+
+export function midwayArbitrary(topology: Topology, options: MidwayOptions): Arbitrary<readonly WorkloadStep[]> {
+  const { objects, fromMicros, toMicros, least = 1, most = 3, vary, isDeclared = false } = options
+  const moves = isDeclared ? [...DECLARING_MOVES, reconfigure] : ANY_MOVES
   const kinds = neededKinds(objects)
   const served = servedBy({ ...topology, kinds: [...(topology.kinds ?? []), ...kinds] })
   const { kubernetes: release } = topology
   const again = Math.max(fromMicros, toMicros - LAST_MICROS)
   return even(0, 0x7fff_ffff).map((seed) => {
     const dice = new Dice(seed, 'midway')
+    const finals = new Map(
+      objects.map((object) => {
+        const kind = resourceOfKind(object.apiVersion, object.kind)
+        const other = vary !== undefined && dice.chance(1, 2) ? vary(object, dice) : object
+        const isOther = kind !== undefined && !sameValue(other, object) && mayBecome(kind, object, other, release)
+        return [object, isOther ? other : object]
+      }),
+    )
+    const finalOf = (object: KubeObject) => finals.get(object) ?? object
     const scene: Scene = {
-      ...{ objects, nodes: namesOf(topology).nodes, served, dice },
+      ...{ objects, nodes: namesOf(topology).nodes, served, dice, finalOf },
       ...(release === undefined ? {} : { release }),
     }
     const steps: WorkloadStep[] = []
     for (let left = dice.integer(least, most); left > 0; left--) {
       const beginning = dice.integer(fromMicros, again)
-      for (const { afterMicros = 0, ...step } of drawMeeting(scene))
+      for (const { afterMicros = 0, ...step } of drawMeeting(scene, moves))
         steps.push({ id: '', atMicros: Math.min(again, beginning + afterMicros), ...step } as WorkloadStep)
     }
     const last = objects.map((object, index): WorkloadStep => {
       const atMicros = Math.min(toMicros, again + (index + 1) * BETWEEN_MICROS)
-      return { id: '', atMicros, kind: 'apply', object, expect: 'either', untilThere: true }
+      return { id: '', atMicros, kind: 'apply', object: finalOf(object), expect: 'either', untilThere: true }
     })
     return inOrder([...steps, ...last]).map((step, index) => ({ ...step, id: `w${index + 1}` }))
   })
 }
 
 /** Two moves that meet. */
-function drawMeeting(scene: Scene): readonly MoveStep[] {
+function drawMeeting(scene: Scene, moves: readonly Move[]): readonly MoveStep[] {
   const { dice, objects } = scene
   const thing = dice.pick(objects)
-  const first = moveUpon(scene, thing)
+  const first = moveUpon(scene, moves, thing)
   const [least, most] = dice.pick(LAGS)
   const lag = dice.integer(least, most)
   const second = dice.chance(1, 4)
     ? // The same once more, with whatever other options it has.
       (first.move.draw({ ...scene, objects: [thing] }) ?? first.steps)
-    : moveUpon(scene, dice.chance(1, 2) ? thing : dice.pick(relativesOf(thing, objects))).steps
+    : moveUpon(scene, moves, dice.chance(1, 2) ? thing : dice.pick(relativesOf(thing, objects))).steps
   return [...first.steps, ...second.map((step) => ({ ...step, afterMicros: (step.afterMicros ?? 0) + lag }))]
 }
 
-function moveUpon(scene: Scene, thing: KubeObject): { readonly move: Move; readonly steps: readonly MoveStep[] } {
+function moveUpon(
+  scene: Scene,
+  moves: readonly Move[],
+  thing: KubeObject,
+): { readonly move: Move; readonly steps: readonly MoveStep[] } {
   const near = { ...scene, objects: [thing] }
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-    const move = pickMove(scene.dice, MOVES)
+    const move = pickMove(scene.dice, moves)
     const steps = move.draw(near)
     if (steps !== undefined) return { move, steps }
   }
-  const move = pickMove(scene.dice, MOVES)
+  const move = pickMove(scene.dice, moves)
   return { move, steps: move.draw(scene) ?? [] }
 }
 

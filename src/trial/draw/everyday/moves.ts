@@ -13,7 +13,7 @@ import {
   type ServedKinds,
 } from '../../../objects/index.ts'
 import type { Dice } from '../dice.ts'
-import { drawEdit } from './edits.ts'
+import { drawEdit, mayBecome } from './edits.ts'
 
 type WithoutPlace<S> = S extends WorkloadStep ? Omit<S, 'id' | 'atMicros'> : never
 /** A step and how long after the move's beginning it comes. */
@@ -26,6 +26,8 @@ export interface Scene {
   /** What the API refuses depends on it. */
   readonly release?: KubernetesRelease
   readonly dice: Dice
+  /** The form in which an object is applied at the end. */
+  readonly finalOf?: (object: KubeObject) => KubeObject
 }
 
 export interface Move {
@@ -35,8 +37,8 @@ export interface Move {
   draw(scene: Scene): readonly MoveStep[] | undefined
 }
 
-const CASCADES = ['Background', 'Background', 'Foreground', 'Orphan'] as const
-const GRACES = [0, 1, 1, 5, 30] as const
+export const CASCADES = ['Background', 'Background', 'Foreground', 'Orphan'] as const
+export const GRACES = [0, 1, 1, 5, 30] as const
 /** Objects of these kinds are made by components. People seldom touch them, and the components repair what they do. */
 const MADE: readonly Resource[] = ['pods', 'pods', 'replicasets', 'endpointslices', 'controllerrevisions', 'jobs']
 /**
@@ -47,7 +49,7 @@ const FOLLOWS_ITS_TEMPLATE: readonly Resource[] = ['deployments', 'daemonsets']
 const TAINT = { key: 'example.com/maintenance', value: 'now' } as const
 
 /** A short while, mostly shorter than a component needs to finish what it is doing. */
-function soon(dice: Dice): Micros {
+export function soon(dice: Dice): Micros {
   return dice.pick([20 * MILLISECOND, 200 * MILLISECOND, SECOND, 3 * SECOND, 8 * SECOND]) + dice.integer(0, SECOND)
 }
 
@@ -205,11 +207,14 @@ const edit: Move = {
     if (found === undefined) return undefined
     const { object, kind } = found
     const drawn = drawEdit(kind, object, dice, scene.release)
-    if (drawn === undefined) return undefined
+    // A volume that loses its claimRef is recycled, which no later edit takes back.
+    if (drawn === undefined || drawn.field.startsWith('spec.claimRef')) return undefined
     const step: MoveStep = { kind: 'patch', ...placeOf(object, kind), patch: drawn.patch }
     if (drawn.errors.length > 0) return isWrongByItself(drawn) ? [{ ...step, expect: 'refused' }] : undefined
     const isInTemplate = kind.podSpec !== undefined && drawn.field.startsWith(kind.podSpec.slice(0, -1).join('.'))
     if (isInTemplate && !FOLLOWS_ITS_TEMPLATE.includes(kind.resource)) return undefined
+    // Some fields can be set once, and such a change could not be taken back.
+    if (!mayBecome(kind, drawn.after, object, scene.release)) return undefined
     return [{ ...step, undoAfterMicros: soon(dice) }]
   },
 }
@@ -265,6 +270,15 @@ export const MOVES: readonly Move[] = [
   applyAgain,
   meddle,
 ]
+
+/** The pod of a Job may have finished already, or counts as failed. */
+const deleteServingPod: Move = {
+  weight: deletePod.weight,
+  draw: (scene) => deletePod.draw({ ...scene, objects: scene.objects.filter(({ kind }) => kind !== 'Job') }),
+}
+
+/** The moves whose result does not depend on how fast the components are. */
+export const DECLARING_MOVES: readonly Move[] = [scale, restart, pause, deleteServingPod]
 
 /** The steps of one move, at least one of them. */
 export function drawMove(scene: Scene): readonly MoveStep[] {

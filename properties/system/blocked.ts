@@ -1,0 +1,68 @@
+/** Finds the pods that cannot run whatever the components do, and the objects that wait for these pods. */
+import { type Cluster, servedBy, type Truth } from '../../src/cluster/index.ts'
+import { claimKeysOf, isPodReady, isPodTerminal, type KubeObject, keyOf, type Pod } from '../../src/objects/index.ts'
+import type { Scenario } from '../../src/trial/scenario/scenario.ts'
+import { placeFor } from '../scheduler/room.ts'
+import { isModelled, placedPods } from '../scheduler/rules.ts'
+
+/** An object as the list of `Cluster.unconverged` names it: `deployment default/web`. */
+export function subjectOf(object: KubeObject): string {
+  return `${object.kind.toLowerCase()} ${keyOf(object)}`
+}
+
+/** "deployment default/web: ..." is about "deployment default/web". */
+export function subjectOfGap(gap: string): string {
+  return gap.split(' ').slice(0, 2).join(' ').replace(/:$/, '')
+}
+
+/** The subjects of the objects, of their owners, and of the owners of these. */
+export function withOwners({ truth, topology }: Cluster, objects: readonly KubeObject[]): Set<string> {
+  const subjects = new Set<string>()
+  const kinds = servedBy(topology).all
+  const add = (object: KubeObject | undefined) => {
+    if (object === undefined || subjects.has(subjectOf(object))) return
+    subjects.add(subjectOf(object))
+    for (const { kind, name } of object.metadata.ownerReferences ?? []) {
+      const owner = kinds.find((one) => one.kind === kind)
+      if (owner !== undefined)
+        add(truth.get(owner.resource, owner.namespaced ? `${object.metadata.namespace}/${name}` : name))
+    }
+  }
+  objects.forEach(add)
+  return subjects
+}
+
+/** The pods for which no node is left, and those whose disk stays with a pod on another node that is lost or has no reason to leave. */
+export function blockedPods(cluster: Cluster): readonly Pod[] {
+  const { truth } = cluster
+  const placed = placedPods(truth)
+  const staying = placed.filter(
+    (pod) =>
+      cluster.isLost(pod.spec.nodeName ?? '') || (isPodReady(pod) && pod.metadata.deletionTimestamp === undefined),
+  )
+  const isKeptFrom = ({ spec }: Pod, claim: string) =>
+    !isShared(truth, claim) &&
+    staying.some((other) => other.spec.nodeName !== spec.nodeName && claimKeysOf(other).includes(claim))
+  return [...truth.list('pods')].filter((pod) => {
+    if (isPodReady(pod) || isPodTerminal(pod) || pod.metadata.deletionTimestamp !== undefined) return false
+    if (pod.spec.nodeName !== undefined) return claimKeysOf(pod).some((key) => isKeptFrom(pod, key))
+    return placeFor(cluster, pod, placed, isModelled(truth, pod) ? 'rules' : 'room') === undefined
+  })
+}
+
+function isShared(truth: Truth, claim: string): boolean {
+  const modes = truth.get('persistentvolumeclaims', claim)?.spec.accessModes ?? []
+  return modes.includes('ReadWriteMany') || modes.includes('ReadOnlyMany')
+}
+
+/** The subjects that wait for these pods: the pods, their owners, and their claims. */
+export function waitingFor(cluster: Cluster, pods: readonly Pod[]): Set<string> {
+  const subjects = withOwners(cluster, pods)
+  for (const key of pods.flatMap(claimKeysOf)) subjects.add(`persistentvolumeclaim ${key}`)
+  return subjects
+}
+
+/** The subjects that need not reach their desired state at the end: none, unless the scenario says that room is scarce. */
+export function excusedByScarcity(cluster: Cluster, scenario: Scenario | undefined): ReadonlySet<string> {
+  return scenario?.scarce === true ? waitingFor(cluster, blockedPods(cluster)) : new Set()
+}

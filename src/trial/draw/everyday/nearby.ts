@@ -1,0 +1,89 @@
+/** Further moves for `midway`: changes that stay, and moves upon the things that components have made for an object. */
+import { SECOND } from '../../../kernel/time.ts'
+import type { Resource } from '../../../objects/index.ts'
+import { CASCADES, GRACES, type Move, type MoveStep, type Scene, soon } from './moves.ts'
+
+/** The objects of these kinds are made for others, and are made again when somebody deletes them. */
+const REMADE: readonly Resource[] = ['endpoints', 'persistentvolumeclaims', 'serviceaccounts', 'replicasets', 'jobs']
+const HOLD = { metadata: { finalizers: ['example.com/hold'] } }
+
+/** One of the objects of a resource in the namespace of the scene's object. */
+function nth({ objects, dice }: Scene, resource: Resource) {
+  return { resource, namespace: objects[0]?.metadata.namespace ?? 'default', index: dice.integer(0, 7) }
+}
+
+/** The object is applied in the form that it is to have in the end. Unlike an edit this is not taken back, so no second event follows. */
+export const reconfigure: Move = {
+  weight: 12,
+  draw({ objects: [object], finalOf }) {
+    const final = object && finalOf?.(object)
+    return final === undefined || final === object ? undefined : [{ kind: 'apply', object: final, expect: 'either' }]
+  },
+}
+
+const endPod: Move = {
+  weight: 6,
+  draw(scene) {
+    const { dice } = scene
+    const pod = nth(scene, 'pods')
+    const deletion: MoveStep = { kind: 'delete-nth', ...pod, gracePeriodSeconds: dice.pick(GRACES) }
+    return dice.pick<readonly MoveStep[]>([
+      [deletion],
+      [
+        { kind: 'delete-nth', ...pod, gracePeriodSeconds: 30 },
+        { ...deletion, afterMicros: soon(dice) },
+      ],
+      [
+        { kind: 'patch-nth', ...pod, patch: HOLD, undoAfterMicros: SECOND + soon(dice) },
+        { kind: 'delete-nth', ...pod, afterMicros: SECOND / 10 },
+      ],
+      // The kubelet fails such a pod, and it stays in the store.
+      [{ kind: 'patch-nth', ...pod, patch: { spec: { activeDeadlineSeconds: 1 } }, expect: 'either' }],
+    ])
+  },
+}
+
+const deleteMade: Move = {
+  weight: 2,
+  draw(scene) {
+    const { dice, served } = scene
+    const resource = dice.pick(REMADE.filter((made) => served.find(made) !== undefined))
+    return [{ kind: 'delete-nth', ...nth(scene, resource), propagationPolicy: dice.pick(CASCADES) }]
+  },
+}
+
+/** Everything in it goes with a namespace or a definition, until the end applies it again. */
+const deleteContainer: Move = {
+  weight: 6,
+  draw({ objects: [object], dice }) {
+    const { name = '', namespace = 'default' } = object?.metadata ?? {}
+    const isDefinition = object?.kind === 'CustomResourceDefinition'
+    if (isDefinition) return [{ kind: 'delete', resource: 'customresourcedefinitions', name }]
+    if (namespace === 'default' || !dice.chance(1, 2)) return undefined
+    return [{ kind: 'delete', resource: 'namespaces', name: namespace }]
+  },
+}
+
+const labelNode: Move = {
+  weight: 2,
+  draw({ nodes, dice }) {
+    const patch = { metadata: { labels: { tier: dice.pick(['blue', 'green', null]) } } }
+    return [{ kind: 'patch', resource: 'nodes', name: dice.pick(nodes), patch }]
+  },
+}
+
+/** A node gets two taints, and loses them one after the other. */
+const taintTwice: Move = {
+  weight: 2,
+  draw({ nodes, dice }) {
+    const taints = ['example.com/dedicated', 'example.com/maintenance'].map((key) => ({ key, effect: 'NoExecute' }))
+    const on = { kind: 'patch', resource: 'nodes', name: dice.pick(nodes) } as const
+    const undoAfterMicros = 15 * SECOND
+    return [
+      { ...on, patch: { spec: { taints } }, undoAfterMicros },
+      { ...on, patch: { spec: { taints: [dice.pick(taints)] } }, undoAfterMicros, afterMicros: soon(dice) },
+    ]
+  },
+}
+
+export const NEARBY_MOVES: readonly Move[] = [reconfigure, endPod, deleteMade, deleteContainer, labelNode, taintTwice]
