@@ -1,7 +1,7 @@
 /** The survey of fields finds what scenarios have, and the claim that a field stands on. */
 import { expect, test } from 'vitest'
 import { LEAN } from '../../properties/suites/recipes.ts'
-import { budget, web } from '../../properties/suites/workloads.ts'
+import { budget, service, web } from '../../properties/suites/workloads.ts'
 import { SECOND } from '../../src/kernel/index.ts'
 import { standardRegistry } from '../../src/standard-registry.ts'
 import { fakeScenario } from '../../src/trial/testing.ts'
@@ -10,7 +10,7 @@ import { claimOn, survey } from './survey.ts'
 
 const scenario = fakeScenario({
   topology: LEAN,
-  objects: [web({ replicas: 2 }), budget('web')],
+  objects: [web({ replicas: 2 }), budget('web'), service('web')],
   workload: [
     {
       id: 'w1',
@@ -31,9 +31,9 @@ test('the fields of a template are those of a Pod, and a patch has its fields on
   expect(uses.get('Pod spec.containers.readinessProbe.periodSeconds')?.scenarios).toEqual([scenario])
   expect(uses.get('Deployment spec.minReadySeconds')?.scenarios).toEqual([])
   expect(uses.has('Deployment spec.paused')).toBe(false)
-  expect(uses.get('Deployment spec.strategy.type')).toMatchObject({
-    values: new Set(['RollingUpdate']),
-    supported: expect.arrayContaining(['Recreate']),
+  expect(uses.get('Service spec.type')).toMatchObject({
+    values: new Set(['ClusterIP']),
+    supported: expect.arrayContaining(['NodePort']),
   })
 })
 
