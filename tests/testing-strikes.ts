@@ -70,7 +70,7 @@ export const STRIKES: Readonly<Record<string, Strike>> = {
   'broken-cache-after-write': { seconds: 10, parameters: { server: 'apiserver-0', resource: 'leases', nth: 2 } },
   compaction: { parameters: { server: 'apiserver-0' } },
   'lost-replies': { seconds: 8, parameters: { process: 'kubelet-1' } },
-  'failing-requests': { seconds: 8, parameters: { process: 'controller-manager-0', everyNth: 2 } },
+  'failing-requests': { seconds: 8, parameters: { process: 'kubelet-1', everyNth: 1 } },
   'slow-consumer': { seconds: 8, parameters: { process: 'kube-proxy-1', lagMicros: SECOND } },
   'stalled-watch': { seconds: 8, parameters: { process: 'scheduler-0', resource: 'pods' } },
   'starved-process': { seconds: 10, parameters: { process: 'kube-proxy-1', lagMicros: 4 * SECOND } },
