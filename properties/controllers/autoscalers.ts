@@ -56,7 +56,7 @@ export const autoscalerRests: PropertyDefinition = {
   trigger: 'an autoscaler raised the size of its workload',
   catches: ['planted-hasty-autoscaler'],
   monitor(cluster, report) {
-    /** Reaching minReplicas is no recommendation, so the window does not hold that size. By name, since an autoscaler may be made anew. */
+    /** The keys of autoscalers whose rules have changed. The window does not hold a size that only an old minReplicas asked for. */
     const changed = new Set<string>()
     const first = new Map<string, unknown>()
     cluster.truth.onChange('horizontalpodautoscalers', ({ key, current }) => {

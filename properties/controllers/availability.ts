@@ -41,10 +41,6 @@ export const availableIsProven: PropertyDefinition = {
   catches: ['planted-no-patience'],
   monitor(cluster, report) {
     const { truth, kernel, calm } = cluster
-    let wereClocksWrong = false
-    kernel.subscribe('clock-set', () => {
-      wereClocksWrong = true
-    })
     /** By uid of the workloads: the least that each has ever asked for. */
     const least = new Map<string, number>()
     truth.onChange('deployments', ({ current }) => {
@@ -63,17 +59,14 @@ export const availableIsProven: PropertyDefinition = {
         const available = set.status?.[count] ?? 0
         if (minReadySeconds === 0 || available <= (before?.status?.[count] ?? 0)) return
         // A controller whose cache lags may count pods that are no longer ready.
-        if (wereClocksWrong || calm.clocksWereDisturbed() || calm.disturbedSince(kernel.now)) return
+        if (calm.wereClocksSet || calm.clocksWereDisturbed() || calm.disturbedSince(kernel.now)) return
         report.reached()
         const limit = EPOCH_UNIX_MICROS + kernel.now - minReadySeconds * 1_000_000 + ROUNDING_MICROS
-        const young = [...truth.list('pods')].filter(
-          (pod) => controllerOf(pod) === uid && isPodReady(pod) && readySince(pod) > limit,
-        )
+        const pods = [...truth.list('pods')].filter((pod) => controllerOf(pod) === uid && isPodReady(pod))
+        const { length: proven } = pods.filter((pod) => readySince(pod) <= limit)
         const ready = set.status?.[count === 'numberAvailable' ? 'numberReady' : 'readyReplicas'] ?? 0
-        const proven =
-          [...truth.list('pods')].filter((pod) => controllerOf(pod) === uid && isPodReady(pod)).length - young.length
-        // The status may not show yet that a proven pod has gone.
-        if (available <= Math.max(proven, ready - young.length)) return
+        // The status may still count ready pods that have gone.
+        if (available <= proven + Math.max(0, ready - pods.length)) return
         report.fail({
           subject: subjectOf(set),
           shape: 'too-early',

@@ -18,9 +18,9 @@ const SLACK_MICROS: Micros = 3 * SECOND
 
 /** The history of one Job. Limits are the least and the most that it has had, since its controller may act on any of them. */
 interface Course {
-  /** The last time that the Job was made or resumed, and that its controller acknowledged a suspension. */
+  /** The time at which the Job was made, or resumed after its controller had seen it suspended. */
   activeSince: Micros
-  /** Since when it must get no pods. */
+  /** The time at which the Job was suspended or ended. It gets no pods from then on. */
   closedSince: Micros | undefined
   leastBackoffLimit: number
   leastDeadlineMicros: Micros
@@ -49,13 +49,9 @@ export const jobsKeepTheirLimits: PropertyDefinition = {
   trigger: 'a Job has ended',
   catches: ['planted-tireless-jobs'],
   monitor(cluster, report) {
-    const { truth, kernel } = cluster
+    const { truth, kernel, calm } = cluster
     if (cluster.topology.kinds?.includes('jobs') !== true) return {}
     const courses = new Map<string | undefined, Course>()
-    let wereClocksWrong = false
-    kernel.subscribe('clock-set', () => {
-      wereClocksWrong = true
-    })
     const fail = (job: Job, shape: string, text: string) =>
       report.fail({ subject: `job ${keyOf(job)}`, shape, message: `job ${keyOf(job)} ${text}` })
 
@@ -65,7 +61,7 @@ export const jobsKeepTheirLimits: PropertyDefinition = {
       afterwards(cluster, micros + SLACK_MICROS, () => {
         const stored = truth.get('jobs', keyOf(job))
         if (stored === undefined || stored.metadata.uid !== job.metadata.uid || !isLive(stored)) return
-        if (course.changedAt > since || endOf(stored) !== undefined || wereClocksWrong) return
+        if (course.changedAt > since || endOf(stored) !== undefined || calm.wereClocksSet) return
         if (controllersWorkSince(cluster, since)) fail(job, shape, text)
       })
     }
@@ -77,7 +73,7 @@ export const jobsKeepTheirLimits: PropertyDefinition = {
         (status?.[name] ?? 0) + (status?.uncountedTerminatedPods?.[name]?.length ?? 0)
       const reason = endOf(job)
       const activeFor = kernel.now - course.activeSince
-      if (reason === 'DeadlineExceeded' && !wereClocksWrong && activeFor + SLACK_MICROS < course.leastDeadlineMicros)
+      if (reason === 'DeadlineExceeded' && !calm.wereClocksSet && activeFor + SLACK_MICROS < course.leastDeadlineMicros)
         fail(job, 'early-deadline', `has failed by its deadline after ${seconds(activeFor)}`)
       const countsPods = spec.template.spec.restartPolicy === 'Never'
       if (reason === 'BackoffLimitExceeded' && countsPods && counted('failed') <= course.leastBackoffLimit)

@@ -13,7 +13,8 @@ export const healthyPodsStay: PropertyDefinition = {
   id: 'healthy-pods-stay',
   mode: 'always',
   claim: 'a controller deletes no active pod that its workload has asked for ever since the pod was made',
-  except: 'for workloads that have had surplus pods, and DaemonSets after a node has changed',
+  except:
+    'for Jobs, for workloads that have adopted a pod or made one while disturbed, StatefulSets that have ever changed, and DaemonSets after a node has changed',
   source: 'documentation "ReplicaSet", "StatefulSets" and "DaemonSet"',
   trigger: 'a controller deleted a pod',
   catches: ['planted-restless-replicasets'],

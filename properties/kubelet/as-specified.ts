@@ -23,7 +23,8 @@ interface OfContainer {
   readonly node: string
 }
 
-function storedPod(cluster: Cluster, { podKey, podUid }: OfContainer): Pod | undefined {
+/** The pod of a container, unless another pod has its name by now. */
+export function storedPod(cluster: Cluster, { podKey, podUid }: OfContainer): Pod | undefined {
   const pod = cluster.truth.get('pods', podKey)
   return pod?.metadata.uid === podUid ? pod : undefined
 }

@@ -1,5 +1,5 @@
 /** A kubelet stops a container only for a documented reason, and gives a deleted pod the time that the API has promised. */
-import { type Cluster, namesOf } from '../../src/cluster/index.ts'
+import { namesOf } from '../../src/cluster/index.ts'
 import { EPOCH_UNIX_MICROS, type Micros, SECOND } from '../../src/kernel/index.ts'
 import {
   isConditionTrue,
@@ -12,6 +12,7 @@ import {
 } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { afterwards, onFact, seconds } from '../define.ts'
+import { storedPod } from './as-specified.ts'
 
 /** Facts after which the containers of a pod may be stopped. */
 const ENDS_OF_PODS = [
@@ -24,11 +25,6 @@ const ENDS_OF_PODS = [
 ] as const
 /** Times in a status are whole seconds. */
 const ROUNDING_MICROS: Micros = 1_100_000
-
-function storedPod({ truth }: Cluster, { podKey, podUid }: { podKey: string; podUid: string }): Pod | undefined {
-  const pod = truth.get('pods', podKey)
-  return pod?.metadata.uid === podUid ? pod : undefined
-}
 
 function deadlineOf({ spec, status }: Pod): Micros {
   if (spec.activeDeadlineSeconds === undefined || status?.startTime === undefined) return Number.POSITIVE_INFINITY
@@ -45,13 +41,9 @@ export const containersStopForAReason: PropertyDefinition = {
   trigger: 'a container was stopped',
   catches: ['planted-invented-deadlines'],
   monitor(cluster, report) {
-    const { truth, kernel } = cluster
-    /** Pods by uid, containers by id nodes by name, and pods on a certain node that have had a reason. */
+    const { truth, calm } = cluster
+    /** The things that have given a kubelet a reason: uids of pods, ids of containers, names of nodes, and `node uid` pairs. */
     const excused = new Set<string>()
-    let wereClocksWrong = false
-    kernel.subscribe('clock-set', () => {
-      wereClocksWrong = true
-    })
     for (const type of ENDS_OF_PODS) onFact(cluster, type, ({ podUid }) => void excused.add(podUid))
     onFact(cluster, 'shutdown-started', ({ node }) => void excused.add(node))
     onFact(cluster, 'probe-result', ({ containerId, kind, result }) => {
@@ -82,7 +74,7 @@ export const containersStopForAReason: PropertyDefinition = {
       report.reached()
       const pod = storedPod(cluster, fact)
       if (pod === undefined || pod.metadata.deletionTimestamp !== undefined || isPodTerminal(pod)) return
-      if (fact.init || wereClocksWrong || at + ROUNDING_MICROS >= deadlineOf(pod)) return
+      if (fact.init || calm.wereClocksSet || at + ROUNDING_MICROS >= deadlineOf(pod)) return
       if ([fact.podUid, fact.containerId, fact.node, `${fact.node} ${fact.podUid}`].some((name) => excused.has(name)))
         return
       report.fail({

@@ -2,6 +2,7 @@
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { seconds } from '../define.ts'
 import { isServedAt } from '../kubelet/served.ts'
+import { edgeMicros } from './edges.ts'
 import { addressIn, isChoosy, refusesByHash, SPREAD_MICROS, steadyServicesOf } from './steady.ts'
 
 /** Connections for each endpoint after which chance alone leaves one out less than once in 10^9 cases: n (1 - 1/n)^(24 n). */
@@ -72,7 +73,7 @@ export const everyEndpointServes: PropertyDefinition = {
   mode: 'always',
   claim: 'every endpoint of a Service gets some of the new connections',
   except:
-    'with session affinity or a scheduler of IPVS that does not take turns, through an edge, for clients of a single pod, while the endpoints change, and with fewer than 24 connections per endpoint',
+    'with session affinity or a scheduler of IPVS that does not take turns, for clients of a single pod, while the endpoints change, and with fewer than 24 connections per endpoint',
   source: 'documentation "Virtual IPs and Service Proxies": the backend is chosen at random or in turn',
   trigger: 'a Service with two or more steady endpoints had 24 connections for each',
   catches: ['planted-favourite-endpoint'],
@@ -88,9 +89,10 @@ export const everyEndpointServes: PropertyDefinition = {
     cluster.kernel.subscribe(
       'request-finished',
       ({ namespace, service, pod, outcome, startedAt, backend, opened, repeatsSyn, client, from }) => {
-        if (outcome !== 'ok' || !opened || repeatsSyn || pod !== undefined || from === 'route') return
+        if (outcome !== 'ok' || !opened || repeatsSyn || pod !== undefined) return
         const name = `${namespace}/${service}`
-        const endpoints = services.endpointsOf(name, startedAt)
+        // An edge needs its own time to take a new pod in.
+        const endpoints = services.endpointsOf(name, startedAt - edgeMicros(cluster, from))
         if (endpoints === undefined || endpoints.length < 2) return
         const stored = cluster.truth.get('services', name)
         const isUdp = stored?.spec.ports?.some(({ protocol }) => protocol === 'UDP') === true

@@ -1,6 +1,14 @@
 /** Finds the pods that cannot run whatever the components do, and the objects that wait for these pods. */
 import { type Cluster, servedBy, type Truth } from '../../src/cluster/index.ts'
-import { claimKeysOf, isPodReady, isPodTerminal, type KubeObject, keyOf, type Pod } from '../../src/objects/index.ts'
+import {
+  claimKeysOf,
+  isPodReady,
+  isPodTerminal,
+  isShared,
+  type KubeObject,
+  keyOf,
+  type Pod,
+} from '../../src/objects/index.ts'
 import type { Scenario } from '../../src/trial/scenario/scenario.ts'
 import { placeFor } from '../scheduler/room.ts'
 import { isModelled, placedPods } from '../scheduler/rules.ts'
@@ -41,7 +49,7 @@ export function blockedPods(cluster: Cluster): readonly Pod[] {
       cluster.isLost(pod.spec.nodeName ?? '') || (isPodReady(pod) && pod.metadata.deletionTimestamp === undefined),
   )
   const isKeptFrom = ({ spec }: Pod, claim: string) =>
-    !isShared(truth, claim) &&
+    isForOneNode(truth, claim) &&
     staying.some((other) => other.spec.nodeName !== spec.nodeName && claimKeysOf(other).includes(claim))
   return [...truth.list('pods')].filter((pod) => {
     if (isPodReady(pod) || isPodTerminal(pod) || pod.metadata.deletionTimestamp !== undefined) return false
@@ -50,9 +58,9 @@ export function blockedPods(cluster: Cluster): readonly Pod[] {
   })
 }
 
-function isShared(truth: Truth, claim: string): boolean {
-  const modes = truth.get('persistentvolumeclaims', claim)?.spec.accessModes ?? []
-  return modes.includes('ReadWriteMany') || modes.includes('ReadOnlyMany')
+function isForOneNode(truth: Truth, claim: string): boolean {
+  const volume = truth.get('persistentvolumes', truth.get('persistentvolumeclaims', claim)?.spec.volumeName ?? '')
+  return volume !== undefined && !isShared(volume)
 }
 
 /** The subjects that wait for these pods: the pods, their owners, and their claims. */

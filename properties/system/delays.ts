@@ -1,4 +1,4 @@
-/** Finds the objects that wait for a documented reason: a grace period, a back-off, a finalizer of somebody else, a slow program. */
+/** Finds the objects that wait for a documented reason: a grace period, a back-off, the finalizer of an outside controller, a slow program. */
 import { type Cluster, servedBy } from '../../src/cluster/index.ts'
 import { EPOCH_UNIX_MICROS, MILLISECOND, MINUTE, type Micros, SECOND } from '../../src/kernel/index.ts'
 import {

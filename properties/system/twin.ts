@@ -12,7 +12,7 @@ import { type PropertyDefinition, Registry } from '../../src/trial/scenario/regi
 import type { Scenario } from '../../src/trial/scenario/scenario.ts'
 import { DroppedKeys } from './dropped.ts'
 
-/** Resources that record the way and not the end. */
+/** These resources record the course of a run, so they are not compared. */
 const HISTORIES: readonly string[] = ['events', 'leases', 'controllerrevisions']
 /** Members that hold names, times, places and counts of changes, which differ between any two runs. */
 const INCIDENTAL =
@@ -48,7 +48,7 @@ export const endEqualsTwin: PropertyDefinition = {
   },
 }
 
-/** Grows with the steps of people as they end, each with its result. Faults that delay a step may change what it does. */
+/** Lists the steps of people as they end, each with its result. Faults that delay a step may change what it does. */
 function stepsOf({ kernel }: Cluster, steps: string[] = []): readonly string[] {
   kernel.subscribe('step-finished', ({ id, code }) => void steps.push(`${id} ${code}`))
   return steps

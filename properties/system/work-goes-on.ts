@@ -36,15 +36,11 @@ export const workGoesOn: PropertyDefinition = {
     const delays = new Delays(cluster)
     const dropped = new DroppedKeys(cluster)
     let wasDisturbed = false
-    let isOver = false
     calm.onDisturbed(() => {
       wasDisturbed = true
     })
-    kernel.subscribe('clock-set', () => {
-      isOver = true
-    })
     const look = () => {
-      if (isOver) return
+      if (calm.wereClocksSet) return
       afterwards(cluster, LOOK_MICROS, look)
       const since = kernel.now - IDLE_MICROS
       if (!isHealthySince(cluster, since, scenario)) return

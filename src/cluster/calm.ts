@@ -15,6 +15,7 @@ export class Calm {
   #active = 0
   #lastEnd: Micros = Number.NEGATIVE_INFINITY
   #lastClockTrouble: Micros = Number.NEGATIVE_INFINITY
+  #wereClocksSet = false
   readonly #leaderSince = new Map<string, { process: ProcessId; at: Micros }>()
   /** The last time that a former leader noticed that it had lost the lease, by lease. */
   readonly #leaderStopped = new Map<string, Micros>()
@@ -45,6 +46,7 @@ export class Calm {
       })
     }
     kernel.subscribe('clock-set', (_fact, _process, at) => {
+      this.#wereClocksSet = true
       this.#lastClockTrouble = at
     })
   }
@@ -101,6 +103,11 @@ export class Calm {
   /** True while a process is paused or a clock is wrong, and for a while after. */
   clocksWereDisturbed(): boolean {
     return this.#lastClockTrouble + AFTERMATH_MICROS >= this.#kernel.now
+  }
+
+  /** True once any clock has been wrong. Stored times may be wrong from then on. */
+  get wereClocksSet(): boolean {
+    return this.#wereClocksSet
   }
 
   /**

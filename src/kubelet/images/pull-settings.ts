@@ -21,7 +21,7 @@ export interface ImagePulls {
   readonly defaultImageBytes?: number
   /** A download fails when it has got no byte for so long. Default 5 min. */
   readonly imagePullProgressTimeoutMicros?: Micros
-  /** A download that takes longer than this fails and begins anew, as with Docker as the runtime. Default: no limit. */
+  /** The time limit of a download, as Docker has one. A download that exceeds it fails and begins anew. Default: no limit. */
   readonly pullTimeoutMicros?: Micros
   /** Private registries by host, each with the `user:password` that it accepts. Default: all are public. */
   readonly credentials?: Readonly<Record<string, string>>

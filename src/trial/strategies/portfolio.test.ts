@@ -1,4 +1,4 @@
-/** Whose turn it is: every suite and every strategy, and half of the trials for the broad suites. */
+/** A campaign gives turns to every suite and every strategy, and half of the trials to the broad suites. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Suite } from '../scenario/registry.ts'

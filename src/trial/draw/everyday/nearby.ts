@@ -3,7 +3,7 @@ import { SECOND } from '../../../kernel/time.ts'
 import type { Resource } from '../../../objects/index.ts'
 import { CASCADES, GRACES, type Move, type MoveStep, type Scene, soon } from './moves.ts'
 
-/** The objects of these kinds are made for others, and are made again when somebody deletes them. */
+/** Controllers make objects of these resources, and make them again after a user has deleted one. */
 const REMADE: readonly Resource[] = ['endpoints', 'persistentvolumeclaims', 'serviceaccounts', 'replicasets', 'jobs']
 const HOLD = { metadata: { finalizers: ['example.com/hold'] } }
 
@@ -52,7 +52,7 @@ const deleteMade: Move = {
   },
 }
 
-/** Everything in it goes with a namespace or a definition, until the end applies it again. */
+/** Deletes a namespace or a definition with all its objects. The end of the scenario applies them again. */
 const deleteContainer: Move = {
   weight: 6,
   draw({ objects: [object], dice }) {
