@@ -19,9 +19,10 @@ import {
   probeFlap,
   slowPreStop,
 } from './faults/containers.ts'
+import { crashAtSync } from './faults/crash-at-sync.ts'
 import { crashAtVote } from './faults/crash-at-vote.ts'
 import { crashLoop } from './faults/crash-loop.ts'
-import { failingRequests } from './faults/failing-requests.ts'
+import { failingAnswers, failingRequests } from './faults/failing-requests.ts'
 import { nodeShutdown, outOfService, spotInterruption } from './faults/leaving-nodes.ts'
 import { lostContact } from './faults/lost-contact.ts'
 import { crashAfterMemberChange, cutOffMembers } from './faults/members.ts'
@@ -34,6 +35,7 @@ import { shortReigns } from './faults/short-reigns.ts'
 import { slowConsumer } from './faults/slow-consumer.ts'
 import { duplicateMessages, lossBurst, reorderMessages, slowLink, thinLink } from './faults/slow-network.ts'
 import { slowProgram } from './faults/slow-program.ts'
+import { slowRequests } from './faults/slow-requests.ts'
 import { staticPodFile } from './faults/static-pod-file.ts'
 import { blindAfterWrite, crashAfterWrite, deafAfterWrite } from './faults/struck-after-write.ts'
 import { struckAtPhase } from './faults/struck-at-phase.ts'
@@ -94,6 +96,9 @@ export const FAULTS: readonly FaultKind[] = [
   unknownContainer,
   crashAtCreate,
   failingRequests,
+  failingAnswers,
+  slowRequests,
+  crashAtSync,
 ]
 
 /** Adds every built-in kind of fault. */

@@ -29,6 +29,22 @@ const CLAIM_WATCHERS: readonly string[] = ['controller-manager', 'scheduler']
 /** Workloads that the controller manager watches as well, where they are served. */
 const WORKLOADS: readonly Resource[] = ['daemonsets', 'replicationcontrollers', 'controllerrevisions']
 
+/** The controller manager watches these too, where they are served. A scenario may name them, and these faults draw none of them. */
+const FURTHER: readonly Resource[] = [
+  'statefulsets',
+  'jobs',
+  'cronjobs',
+  'poddisruptionbudgets',
+  'resourcequotas',
+  'volumeattachments',
+]
+
+/** The resources whose watch can be held back in the process. */
+function stallableIn(process: string, topology: Topology): readonly Resource[] {
+  const further = process.startsWith('controller-manager-') ? FURTHER : []
+  return [...watchedBy(process, topology), ...further.filter((resource) => topology.kinds?.includes(resource))]
+}
+
 function watchedBy(process: string, { kinds = [] }: Topology): readonly Resource[] {
   const kind = process.slice(0, process.lastIndexOf('-'))
   return [
@@ -93,7 +109,7 @@ export const stalledWatch: FaultKind = {
       parameters: watchArbitrary(topology, objects, around),
     }),
   validate: (step, topology) =>
-    wrongProcess(step, topology) ?? wrongName(step, 'resource', watchedBy(text(step, 'process'), topology)),
+    wrongProcess(step, topology) ?? wrongName(step, 'resource', stallableIn(text(step, 'process'), topology)),
   inject(cluster, step) {
     const name = text(step, 'process')
     const process = cluster.process(name)

@@ -26,9 +26,13 @@ const REQUEST_TIMEOUT_MICROS: Micros = MINUTE
 const READS_IN_FLIGHT_MAX = 400
 const WRITES_IN_FLIGHT_MAX = 200
 const TOO_MANY = tooManyRequests('too many requests, please try again later', 1)
+const TOO_LATE = failure(500, 'InternalError', 'etcdserver: request timed out')
 const EXPIRE = 1
 /** The client number of calls that the server makes for itself. */
 const NOBODY: ProcessId = -1
+
+/** Picks requests for a fault. */
+export type RequestRule = (client: ProcessId, request: ApiRequest) => boolean
 
 export class Calls implements TimerTarget {
   readonly context: Context
@@ -42,8 +46,15 @@ export class Calls implements TimerTarget {
   readonly #reviews = new Map<number, RunningCall>()
   #lastReview = 0
   readonly #flow: FlowControl | undefined
+  readonly #failingAnswers: ReadonlySet<RequestRule>
 
-  constructor(context: Context, connections: Connections, watches: ClientWatches) {
+  constructor(
+    context: Context,
+    connections: Connections,
+    watches: ClientWatches,
+    failingAnswers: ReadonlySet<RequestRule>,
+  ) {
+    this.#failingAnswers = failingAnswers
     this.context = context
     this.connections = connections
     this.#watches = watches
@@ -135,15 +146,17 @@ export class Calls implements TimerTarget {
   }
 
   /** Called by a call that is over. Sends the response. */
-  end(call: RunningCall, response: ApiResponse, out: Out): void {
+  end(call: RunningCall, result: ApiResponse, out: Out): void {
     this.#running.delete(call)
     const { request } = call
     const watch = request.verb === 'watch'
     const write = isWrite(request)
+    const response = write && this.#failsAfterwards(call, result) ? { code: TOO_LATE.code, body: TOO_LATE } : result
     if (write) this.#writesInFlight--
     else if (!watch) this.#readsInFlight--
     invariant(this.#writesInFlight >= 0 && this.#readsInFlight >= 0, 'apiserver: every call is counted once')
-    if (call.client !== NOBODY && (write || response.code >= 400)) this.#noteHandled(call.user, request, response, out)
+    if (call.client !== NOBODY && (write || response.code >= 400))
+      this.#noteHandled(call.user, request, { ...result, code: response.code }, out)
     const { ticket } = call
     if (call.isWanted && !(watch && response.code === 200)) {
       const { schema, priority } = ticket ?? {}
@@ -151,6 +164,11 @@ export class Calls implements TimerTarget {
       out.stream(call.client, { type: 'api-reply', id: call.id, response: shown } as Message)
     }
     if (ticket !== undefined) this.#flow?.leave(ticket, out)
+  }
+
+  #failsAfterwards({ client, request }: RunningCall, { code }: ApiResponse): boolean {
+    const rules = this.#failingAnswers
+    return rules.size > 0 && code < 300 && [...rules].some((fails) => fails(client, request))
   }
 
   /** Ends the calls that have taken too long. One timer, for the oldest call, is enough. */

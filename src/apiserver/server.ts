@@ -5,11 +5,12 @@
  */
 import { Backlog } from '../kernel/backlog.ts'
 import type { Machine, Message, Out, ProcessId } from '../kernel/machine.ts'
-import type { ApiCall, ApiMessage, ApiRequest, Resource } from '../objects/index.ts'
+import type { Micros } from '../kernel/time.ts'
+import type { ApiCall, ApiMessage, Resource } from '../objects/index.ts'
 import { QuotaState } from './admission/quota-state.ts'
 import type { WatchCache } from './cache.ts'
 import { Caches } from './caches.ts'
-import { Calls } from './calls.ts'
+import { Calls, type RequestRule } from './calls.ts'
 import { ClientWatches } from './client-watches.ts'
 import { Connections } from './connections.ts'
 import { DefinitionKeeper } from './custom/keeper.ts'
@@ -22,7 +23,11 @@ import { keepSystemObjects } from './system-objects.ts'
 export class ApiServer implements Machine {
   readonly options: CompleteApiServerOptions
   /** Fault: a request fails with 500 if one of these is true of it. */
-  readonly failingRequests = new Set<(client: ProcessId, request: ApiRequest) => boolean>()
+  readonly failingRequests = new Set<RequestRule>()
+  /** Fault: a write that has taken effect is answered with 500 if one of these is true of it. */
+  readonly failingAnswers = new Set<RequestRule>()
+  /** Fault: a request of which one of these is true waits so long before it begins. */
+  readonly slowRequests = new Map<RequestRule, Micros>()
   readonly #connections: Connections
   readonly #caches: Caches
   readonly #watches: ClientWatches
@@ -62,7 +67,7 @@ export class ApiServer implements Machine {
       caller: undefined,
       warnings: [],
     }
-    this.#calls = new Calls(context, this.#connections, this.#watches)
+    this.#calls = new Calls(context, this.#connections, this.#watches, this.failingAnswers)
     keepSystemObjects(this.#calls)
     if (served.find('customresourcedefinitions') !== undefined) new DefinitionKeeper(this.#calls, kinds)
     this.#connections.start(out)
@@ -77,8 +82,7 @@ export class ApiServer implements Machine {
       case 'api-call':
         if (this.failingRequests.size > 0 && [...this.failingRequests].some((fails) => fails(from, api.request)))
           this.#calls.fail(from, api, out)
-        else if (this.#backlog === undefined) this.#calls.receive(from, api, out)
-        else this.#backlog.add({ from, call: api }, out)
+        else if (this.slowRequests.size === 0 || !this.#delays(from, api, out)) this.#take(from, api, out)
         return
       case 'api-cancel':
         this.#backlog?.drop((one) => one.from === from && one.call.id === api.id)
@@ -101,6 +105,18 @@ export class ApiServer implements Machine {
 
   /** All timers belong to parts of the server. */
   onTimer(): void {}
+
+  #take(from: ProcessId, call: ApiCall, out: Out): void {
+    if (this.#backlog === undefined) this.#calls.receive(from, call, out)
+    else this.#backlog.add({ from, call }, out)
+  }
+
+  /** True if a fault lets the call begin later. It is then carried out even if its client has died or given up. */
+  #delays(from: ProcessId, call: ApiCall, out: Out): boolean {
+    const [, micros] = [...this.slowRequests].find(([picks]) => picks(from, call.request)) ?? []
+    if (micros !== undefined) out.after(micros, { onTimer: (_kind, _a, later) => this.#take(from, call, later) }, 0)
+    return micros !== undefined
+  }
 
   /** The revision of this server's cache of a resource. */
   cacheRevision(resource: Resource): number {

@@ -49,6 +49,8 @@ export class Device extends Folder {
   readonly counters: DeviceCounters = { slow: 0, full: 0, 'lost-fsync': 0, corrupt: 0, lost: 0, torn: 0 }
   /** The time that a record adds to the next sync. Default: none. */
   writeMicros: ((record: unknown) => Micros) | undefined
+  /** For faults: each is told of every sync that is asked for, and how long it will take. */
+  readonly syncListeners = new Set<(takesMicros: Micros) => void>()
   /** The time that the records since the last sync add to it. */
   #owedMicros: Micros = 0
   #slowFactor = 1
@@ -184,6 +186,7 @@ export class Device extends Folder {
     const code = (kind << 3) | SYNCED
     if (this.#slowFactor === 1) core.post(end, this.#process, code, a, pending)
     else this.#postSlow(end, code, a, pending)
+    if (this.syncListeners.size > 0) for (const listener of this.syncListeners) listener(end - now)
   }
 
   #postSlow(end: Micros, code: number, a: number, pending: PendingSync): void {
