@@ -212,7 +212,9 @@ export class AttachDetachController implements Controller, TimerTarget {
     const listed = nodes.get(node)?.status?.volumesAttached ?? []
     const id = volume === undefined ? '' : uniqueName(volume)
     if (listed.some((attached) => attached.name === id)) {
-      const status = { volumesAttached: listed.filter((attached) => attached.name !== id) }
+      // The cache may still list a volume that was taken off a moment ago.
+      const others = this.#attachedByNode().get(node) ?? []
+      const status = { volumesAttached: listed.filter(({ name: one }) => one !== id && others.includes(one)) }
       const written = yield* patch('nodes', undefined, node, { status }, 'status')
       if (!written.ok && written.code !== 404) must(written)
     }
@@ -230,9 +232,9 @@ export class AttachDetachController implements Controller, TimerTarget {
       this.#context.note({ type: 'volume-force-detached', volume: volumeName, node, reason: forced })
   }
 
-  /** Writes to each node which volumes are attached there. */
-  *#listAttached(wanted: readonly Wanted[]): Script {
-    const { nodes, persistentvolumes: volumes, volumeattachments: attachments } = this.#context.informers
+  /** The unique names of the volumes that are attached to each node and are to stay. Nodes of `wanted` come first, also without any. */
+  #attachedByNode(wanted: readonly Wanted[] = []): ReadonlyMap<string, string[]> {
+    const { persistentvolumes: volumes, volumeattachments: attachments } = this.#context.informers
     const byNode = new Map<string, string[]>()
     for (const { node } of wanted) byNode.set(node, [])
     for (const { metadata, spec, status } of attachments.list()) {
@@ -243,7 +245,13 @@ export class AttachDetachController implements Controller, TimerTarget {
       if (names === undefined) byNode.set(spec.nodeName, [uniqueName(volume)])
       else names.push(uniqueName(volume))
     }
-    for (const [name, volumeNames] of byNode) {
+    return byNode
+  }
+
+  /** Writes to each node which volumes are attached there. */
+  *#listAttached(wanted: readonly Wanted[]): Script {
+    const { nodes } = this.#context.informers
+    for (const [name, volumeNames] of this.#attachedByNode(wanted)) {
       const node = nodes.get(name)
       if (node === undefined) continue
       const volumesAttached = volumeNames.sort().map((volume) => ({ name: volume, devicePath: '' }))

@@ -331,8 +331,11 @@ export class DeploymentController implements Controller {
   #oldPodsRemain(pass: Pass): boolean {
     const { pods, replicasets: replicaSets } = this.#context.informers
     for (const set of replicaSets.byIndex(BY_NAMESPACE, pass.deployment.metadata.namespace ?? '')) {
-      if (controllerOf(set)?.uid !== pass.deployment.metadata.uid || set.metadata.uid === pass.newSet?.metadata.uid)
-        continue
+      const { uid } = set.metadata
+      // The cache does not show yet the owner of a set that this sync has adopted.
+      const isOwn =
+        controllerOf(set)?.uid === pass.deployment.metadata.uid || pass.old.some((old) => old.metadata.uid === uid)
+      if (!isOwn || uid === pass.newSet?.metadata.uid) continue
       if ((set.status?.replicas ?? 0) > 0) return true
       for (const pod of pods.byIndex(BY_OWNER, set.metadata.uid as string)) if (!isPodTerminal(pod)) return true
     }

@@ -57,6 +57,8 @@ export class PersistentVolumeController implements Controller, TimerTarget {
   readonly #view: StorageView
   #running = false
   #armed = false
+  /** A sync has failed since the last look at everything. Its object may look settled. */
+  #hasFailed = false
 
   constructor(context: ControllerContext) {
     this.#context = context
@@ -108,6 +110,7 @@ export class PersistentVolumeController implements Controller, TimerTarget {
   /** Looks at everything again. */
   onTimer(_kind: number, _a: number, out: Out): void {
     this.#armed = false
+    this.#hasFailed = false
     if (!this.#running) return
     for (const volume of this.#context.informers.persistentvolumes.list()) this.#volumeLoop.enqueue(keyOf(volume), out)
     for (const claim of this.#context.informers.persistentvolumeclaims.list())
@@ -118,7 +121,13 @@ export class PersistentVolumeController implements Controller, TimerTarget {
   /** Makes sure that something unsettled is looked at again, even if its sync fails. */
   *#guarded(sync: Script, out: Out): Script {
     this.#arm(out)
-    yield* sync
+    try {
+      yield* sync
+    } catch (error) {
+      this.#hasFailed = true
+      this.#arm(this.#context.out)
+      throw error
+    }
   }
 
   #arm(out: Out): void {
@@ -128,7 +137,7 @@ export class PersistentVolumeController implements Controller, TimerTarget {
   }
 
   #hasWork(): boolean {
-    if (!this.#context.decisions.skipsIdleSyncs()) return true
+    if (this.#hasFailed || !this.#context.decisions.skipsIdleSyncs()) return true
     for (const { status } of this.#claims.list())
       if (status?.phase === undefined || status.phase === 'Pending') return true
     for (const volume of this.#volumes.list()) {
