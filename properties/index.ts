@@ -18,6 +18,7 @@ import { definitionsGoLast } from './controllers/custom-kinds.ts'
 import { daemonBackoff } from './controllers/daemon-backoff.ts'
 import { daemonUnavailability, oneDaemonPod } from './controllers/daemons.ts'
 import { dependentsGo } from './controllers/dependents.ts'
+import { expectationsAreMet } from './controllers/expectations.ts'
 import { finishedJobsExpire } from './controllers/expired-jobs.ts'
 import { jobsKeepTheirLimits } from './controllers/job-limits.ts'
 import { jobCountsOnce, jobNeverTooManyPods } from './controllers/jobs.ts'
@@ -51,6 +52,7 @@ import { phaseFollowsExits } from './kubelet/end-of-pods.ts'
 import { statusMovesForward } from './kubelet/forward.ts'
 import { NODE_PROPERTIES } from './kubelet/node-properties.ts'
 import { fittingPodIsNotRejected, terminalPodHasStopped } from './kubelet/over.ts'
+import { kubeletsKeepToTheirPods } from './kubelet/own-pods.ts'
 import { phaseIsFinal, readinessAddsUp, terminalIsNotReady } from './kubelet/phase.ts'
 import { containersStopForAReason, podsEndInTime } from './kubelet/reasons.ts'
 import { endedContainersRunAgain } from './kubelet/run-again.ts'
@@ -248,6 +250,8 @@ export const PROPERTIES: readonly PropertyDefinition[] = [
   workGoesOn,
   noBusyLoop,
   endEqualsTwin,
+  expectationsAreMet,
+  kubeletsKeepToTheirPods,
 ]
 
 /** Adds every built-in property. */

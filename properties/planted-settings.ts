@@ -105,6 +105,17 @@ export const PLANTED_IN_SETTINGS: readonly Defect[] = [
     misreading<Pod>(['Pod'], (pod) => ({ ...pod, spec: { ...pod.spec, activeDeadlineSeconds: 15 } })),
   ),
   planted(
+    'invented-deletions',
+    'kubelets take every pod that has an address for one that is being deleted',
+    'midway',
+    'kubelets-keep-to-their-pods',
+    misreading<Pod>(['Pod'], (pod) => {
+      const { metadata, status } = pod
+      if (status?.podIP === undefined) return pod
+      return { ...pod, metadata: { ...metadata, deletionTimestamp: metadata.creationTimestamp } }
+    }),
+  ),
+  planted(
     'restless-replicasets',
     'a ReplicaSet whose pods are all ready seems to have one too many',
     'midway',

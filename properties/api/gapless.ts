@@ -31,9 +31,9 @@ export const informerSeesEveryChange: PropertyDefinition = {
       return view
     }
     cluster.kernel.subscribe('process-started', (fact) => views.delete(fact.name))
-    // A controller manager that leads again starts new informers.
+    // A controller manager or a storage driver that leads again starts new informers.
     onFact(cluster, 'leader-started', ({ lease, identity }) => {
-      if (lease === CONTROLLER_LEASE) views.delete(identity)
+      if (lease === CONTROLLER_LEASE || identity.startsWith('csi-driver-')) views.delete(identity)
     })
     onFact(cluster, 'reflector-list', ({ process, resource, requestedVersion, resourceVersion }) => {
       // Resource version 0 means any version: a new informer with an empty cache.

@@ -43,6 +43,8 @@ export const availableIsProven: PropertyDefinition = {
     const { truth, kernel, calm } = cluster
     /** By uid of the workloads: the least that each has ever asked for. */
     const least = new Map<string, number>()
+    /** An old ReplicaSet that another Deployment adopts keeps the setting of its first one. */
+    const leastOfOwners = new Map<string, number>()
     truth.onChange('deployments', ({ current }) => {
       const { uid = '' } = current?.metadata ?? {}
       const asked = (current as Deployment | undefined)?.spec.minReadySeconds ?? 0
@@ -55,7 +57,9 @@ export const availableIsProven: PropertyDefinition = {
         const { uid = '' } = set.metadata
         const own = Math.min(set.spec.minReadySeconds ?? 0, least.get(uid) ?? Number.POSITIVE_INFINITY)
         least.set(uid, own)
-        const minReadySeconds = least.get(controllerOf(set) ?? '') ?? own
+        const asked = least.get(controllerOf(set) ?? '') ?? own
+        const minReadySeconds = Math.min(asked, leastOfOwners.get(uid) ?? asked)
+        leastOfOwners.set(uid, minReadySeconds)
         const available = set.status?.[count] ?? 0
         if (minReadySeconds === 0 || available <= (before?.status?.[count] ?? 0)) return
         // A controller whose cache lags may count pods that are no longer ready.

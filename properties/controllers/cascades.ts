@@ -10,14 +10,14 @@ import { subjectOf } from '../system/blocked.ts'
 /** An undisturbed controller has received a change after this time. */
 const KNOWN_MICROS: Micros = 2 * SECOND
 
-/** The controllers of other dependents, such as revisions and slices, do not ask whether the owner is being deleted. */
-const WORK: readonly string[] = ['Pod', 'ReplicaSet', 'Job']
+/** The controllers of other dependents, such as revisions and claims, do not ask whether the owner is being deleted. */
+const WORK: readonly string[] = ['Pod', 'ReplicaSet', 'Job', 'EndpointSlice']
 
 export const cascadesFollowTheirPolicy: PropertyDefinition = {
   id: 'deletions-follow-their-policy',
   mode: 'always',
   claim:
-    'an owner that is deleted in the foreground goes after its dependents, one that orphans them leaves no reference, a namespace goes after its contents, and none of them gets new pods',
+    'an owner that is deleted in the foreground goes after its dependents, one that orphans them leaves no reference, a namespace goes after its contents, and no object that is being deleted gets new pods or slices',
   except: 'for dependents that are younger than the deletion, and while the cluster is disturbed',
   source: 'documentation "Garbage Collection", "Cascading deletion"; "Namespaces"',
   trigger: 'an object was removed that had waited for its dependents',
@@ -25,7 +25,7 @@ export const cascadesFollowTheirPolicy: PropertyDefinition = {
   monitor(cluster, report) {
     const { truth, kernel, calm } = cluster
     const kinds = servedBy(cluster.topology).all
-    /** By uid of the objects under deletion that wait for others: since when, and by which finalizer. */
+    /** By uid of the objects under deletion: since when, and by which finalizer they wait for others. */
     const leaving = new Map<string | undefined, { readonly since: Micros; policy: string | undefined }>()
     /** By uid: when an object was made, or got its owners. */
     const tiedAt = new Map<string | undefined, Micros>()
@@ -45,7 +45,7 @@ export const cascadesFollowTheirPolicy: PropertyDefinition = {
       if (current !== undefined && (previous === undefined || controllerOf(previous) !== controllerOf(current))) {
         tiedAt.set(uid, kernel.now)
         const { since = kernel.now } = leaving.get(controllerOf(current)) ?? {}
-        if (kernel.now - since <= KNOWN_MICROS || calm.disturbedSince(since) || !WORK.includes(current.kind)) return
+        if (kernel.now - since <= KNOWN_MICROS || calm.disturbedSince(since) || !isWork(current)) return
         const message = `${subjectOf(current)} has got an owner that is being deleted`
         report.fail({ subject: subjectOf(current), shape: 'new-dependent', message })
         return
@@ -54,7 +54,7 @@ export const cascadesFollowTheirPolicy: PropertyDefinition = {
       if (current !== undefined && !isLive(current)) {
         const policy = policyOf(current)
         // Another deletion with another policy replaces the first.
-        if (known === undefined && policy !== undefined) leaving.set(uid, { since: kernel.now, policy })
+        if (known === undefined) leaving.set(uid, { since: kernel.now, policy })
         else if (known !== undefined && policy !== undefined && policy !== known.policy) known.policy = undefined
       }
       if (current !== undefined || known?.policy === undefined) return
@@ -77,6 +77,11 @@ export const cascadesFollowTheirPolicy: PropertyDefinition = {
     })
     return {}
   },
+}
+
+/** The slices that mirror Endpoints are made whatever becomes of these. */
+function isWork({ kind, metadata }: KubeObject): boolean {
+  return WORK.includes(kind) && metadata.ownerReferences?.[0]?.kind !== 'Endpoints'
 }
 
 function policyOf({ kind, metadata: { finalizers = [] } }: KubeObject): string | undefined {

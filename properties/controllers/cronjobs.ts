@@ -14,8 +14,8 @@ import {
 } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { afterwards, CONTROLLER_LEASE, onFact } from '../define.ts'
+import { onUnansweredCreation } from './unanswered.ts'
 
-const GATEWAY_TIMEOUT = 504
 const SCHEDULED_AT = 'batch.kubernetes.io/cronjob-scheduled-timestamp'
 /** An undisturbed run starts at most this long after its scheduled time. */
 const START_WITHIN: Micros = 15 * SECOND
@@ -34,12 +34,7 @@ export const forbidRunsAlone: PropertyDefinition = {
   monitor(cluster, report) {
     const running = new Map<string, Set<string>>()
     let unanswered = 0
-    onFact(cluster, 'api-request', ({ code, verb, resource }) => {
-      if (code === GATEWAY_TIMEOUT && verb === 'create' && resource === 'jobs') unanswered++
-    })
-    onFact(cluster, 'client-timeout', ({ verb, resource }) => {
-      if (verb === 'create' && resource === 'jobs') unanswered++
-    })
+    onUnansweredCreation(cluster, 'jobs', () => unanswered++)
     cluster.truth.onChange('jobs', ({ key, previous, current }) => {
       const owner = cronJobOf(current ?? previous)
       if (owner === undefined) return

@@ -6,9 +6,9 @@ import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { CONTROLLER_LEASE, onFact } from '../define.ts'
 import { touchedByPeople } from '../people.ts'
 import { DaemonPods, isActive } from './daemon-pods.ts'
+import { onUnansweredCreation } from './unanswered.ts'
 import { UnlistedPods } from './unlisted-pods.ts'
 
-const GATEWAY_TIMEOUT = 504
 /** A pod that has been ready for this long is also ready in the controller's cache, unless a fault holds the cache back. */
 const SHOWN_MICROS: Micros = 10_000_000
 /** An undisturbed controller has received the taints of a node after this time. */
@@ -57,12 +57,7 @@ export const oneDaemonPod: PropertyDefinition = {
   monitor(cluster, report) {
     const bounds = new WidestBounds(cluster)
     let unanswered = 0
-    onFact(cluster, 'api-request', ({ code, verb, resource }) => {
-      if (code === GATEWAY_TIMEOUT && verb === 'create' && resource === 'pods') unanswered++
-    })
-    onFact(cluster, 'client-timeout', ({ verb, resource }) => {
-      if (verb === 'create' && resource === 'pods') unanswered++
-    })
+    onUnansweredCreation(cluster, 'pods', () => unanswered++)
     const pods = new DaemonPods(cluster, (before, after) => {
       if (before !== undefined || after === undefined || after.isAdopted) return
       report.reached()

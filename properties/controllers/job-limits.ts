@@ -18,7 +18,7 @@ const SLACK_MICROS: Micros = 3 * SECOND
 
 /** The history of one Job. Limits are the least and the most that it has had, since its controller may act on any of them. */
 interface Course {
-  /** The time at which the Job was made, or resumed after its controller had seen it suspended. */
+  /** The time at which the Job was made, or at which its controller last reported it resumed. */
   activeSince: Micros
   /** The time at which the Job was suspended or ended. It gets no pods from then on. */
   closedSince: Micros | undefined
@@ -33,6 +33,10 @@ function endOf(job: Job | undefined): string | undefined {
     if (condition?.status === 'True') return condition.reason ?? type
   }
   return undefined
+}
+
+function isSuspended(job: Job | undefined): boolean {
+  return isConditionTrue(job?.status?.conditions, 'Suspended')
 }
 
 function deadlineOf({ spec }: Job): Micros {
@@ -98,11 +102,11 @@ export const jobsKeepTheirLimits: PropertyDefinition = {
       course.closedSince = spec.suspend === true || hasEnded ? (course.closedSince ?? kernel.now) : undefined
       if (previous?.metadata.generation !== metadata.generation) {
         course.changedAt = kernel.now
-        if (previous?.spec.suspend === true && isConditionTrue(status?.conditions, 'Suspended') && !hasEnded)
-          course.activeSince = kernel.now
         if (spec.suspend !== true && spec.activeDeadlineSeconds !== undefined)
           expectEnd(job, course, deadlineOf(job), 'late-deadline', 'goes on after its activeDeadlineSeconds')
       }
+      // As upstream, the sync that finds a Job resumed still holds its deadline against the former start.
+      if (isSuspended(previous) && !isSuspended(job) && !hasEnded) course.activeSince = kernel.now
       const { failed = 0, succeeded = 0 } = status ?? {}
       const before = previous?.status ?? {}
       if (failed > backoffLimit && failed > (before.failed ?? 0))

@@ -14,9 +14,9 @@ import {
 } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { CONTROLLER_LEASE, onFact } from '../define.ts'
+import { onUnansweredCreation } from './unanswered.ts'
 import { UnlistedPods } from './unlisted-pods.ts'
 
-const GATEWAY_TIMEOUT = 504
 /** A trial that has come to rest continues for this long after the last change of a Job, to see how the Job ends. */
 const PATIENCE: Micros = 45 * SECOND
 
@@ -29,13 +29,16 @@ interface Pods {
   readonly released: Map<string, number>
   /** Pods that the present leader may count again: its first list of pods still showed them with their finalizers. */
   recountable: number
+  /** The pods that may count both as failed and as succeeded. */
+  twofold: number
 }
 
 export const jobCountsOnce: PropertyDefinition = {
   id: 'job-counts-each-pod-once',
   mode: 'always',
   claim: 'a Job counts each of its pods once',
-  except: 'for pods without their finalizer that were missing in the first list of a new leader',
+  except:
+    'for pods without their finalizer that were missing in the first list of a new leader, and pods of an index that succeed while they are deleted',
   source: 'kubernetes pkg/controller/job/job_controller.go (trackJobStatusAndRemoveFinalizers), v1.33; KEP-2307',
   trigger: 'a Job has counted a pod',
   catches: ['job-counts-pod-twice'],
@@ -44,7 +47,13 @@ export const jobCountsOnce: PropertyDefinition = {
     const jobs = new Map<string, Pods>()
     const unfinished = new Map<string, Micros>()
     const podsOf = (uid: string): Pods => {
-      const known = jobs.get(uid) ?? { all: new Set(), succeeded: new Map(), released: new Map(), recountable: 0 }
+      const known = jobs.get(uid) ?? {
+        all: new Set(),
+        succeeded: new Map(),
+        released: new Map(),
+        recountable: 0,
+        twofold: 0,
+      }
       jobs.set(uid, known)
       return known
     }
@@ -55,6 +64,10 @@ export const jobCountsOnce: PropertyDefinition = {
       const pods = podsOf(owner)
       const uid = pod.metadata.uid as string
       pods.all.add(uid)
+      // As upstream, an index is done by a pod that succeeds while it is deleted, although that pod has been counted as failed.
+      const succeeds = pod.status?.phase === 'Succeeded' && !pods.succeeded.has(uid)
+      if (succeeds && pod.metadata.deletionTimestamp !== undefined && completionIndexOf(pod) !== undefined)
+        pods.twofold++
       if (pod.status?.phase === 'Succeeded') pods.succeeded.set(uid, completionIndexOf(pod))
       if ((current === undefined || !isTracked(current)) && !pods.released.has(uid)) pods.released.set(uid, revision)
       if (unfinished.has(owner)) unfinished.set(owner, cluster.kernel.now)
@@ -78,7 +91,7 @@ export const jobCountsOnce: PropertyDefinition = {
       const { size } = pods.succeeded
       if (done > size + pods.recountable)
         fail('too-many-completions', `the Job reports ${done} completions, and ${size} of its pods have succeeded`)
-      else if (ended > pods.all.size + pods.recountable)
+      else if (ended > pods.all.size + pods.recountable + pods.twofold)
         fail('too-many-ended', `the Job reports ${ended} pods that have ended, and had ${pods.all.size} pods`)
       else if (isIndexed(current.spec)) {
         const index = unbacked(current, pods)
@@ -133,12 +146,7 @@ export const jobNeverTooManyPods: PropertyDefinition = {
     const allowed = new Map<string, { readonly most: number; readonly countsTerminating: boolean }>()
     const unlisted = new UnlistedPods(cluster, atWork)
     let unanswered = 0
-    onFact(cluster, 'api-request', ({ code, verb, resource }) => {
-      if (code === GATEWAY_TIMEOUT && verb === 'create' && resource === 'pods') unanswered++
-    })
-    onFact(cluster, 'client-timeout', ({ verb, resource }) => {
-      if (verb === 'create' && resource === 'pods') unanswered++
-    })
+    onUnansweredCreation(cluster, 'pods', () => unanswered++)
     cluster.truth.onChange('jobs', ({ current }) => {
       if (current === undefined) return
       const uid = current.metadata.uid as string

@@ -1,11 +1,10 @@
 /** A ReplicaSet never has more active pods than its size, while the control plane is undisturbed. */
 import { isPodTerminal, type Pod } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
-import { CONTROLLER_LEASE, onFact } from '../define.ts'
+import { CONTROLLER_LEASE } from '../define.ts'
 import { ActedSizes } from './acted-sizes.ts'
+import { onUnansweredCreation } from './unanswered.ts'
 import { UnlistedPods } from './unlisted-pods.ts'
-
-const GATEWAY_TIMEOUT = 504
 
 export const neverTooManyPods: PropertyDefinition = {
   id: 'replicaset-never-too-many-pods',
@@ -22,12 +21,7 @@ export const neverTooManyPods: PropertyDefinition = {
     const sizes = new ActedSizes(cluster)
     const unlisted = new UnlistedPods(cluster, active)
     let unanswered = 0
-    onFact(cluster, 'api-request', ({ code, verb, resource }) => {
-      if (code === GATEWAY_TIMEOUT && verb === 'create' && resource === 'pods') unanswered++
-    })
-    onFact(cluster, 'client-timeout', ({ verb, resource }) => {
-      if (verb === 'create' && resource === 'pods') unanswered++
-    })
+    onUnansweredCreation(cluster, 'pods', () => unanswered++)
     cluster.truth.onChange('pods', ({ key, revision, previous, current }) => {
       const owner = controllerOf(current ?? previous)
       const former = controllerOf(previous)

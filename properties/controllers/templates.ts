@@ -2,7 +2,7 @@
 import { servedBy } from '../../src/cluster/index.ts'
 import { daemonTolerations, type KubeObject, keyOf, type PodTemplateSpec } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
-import { contains } from '../system/contains.ts'
+import { contains, hasAll, isMembers } from '../system/contains.ts'
 
 /** The members that admission, defaults and controllers may add to any pod. */
 const ADDED =
@@ -80,14 +80,6 @@ function isFrom(template: PodTemplateSpec, made: PodTemplateSpec): boolean {
   )
 }
 
-/** Lists may have more entries than the template. */
-function hasAll(made: unknown, asked: unknown): boolean {
-  if (made === asked) return true
-  if (Array.isArray(asked)) return asked.every((item) => Array.isArray(made) && made.some((one) => hasAll(one, item)))
-  if (!isMembers(asked) || !isMembers(made)) return contains(made, asked)
-  return Object.entries(asked).every(([name, value]) => hasAll(made[name], value))
-}
-
 /** True if `made` has a member that its own template lacks, with the value that another template has. */
 function borrows(made: unknown, own: unknown, other: unknown): boolean {
   if (!isMembers(made) || !isMembers(other) || own === other) return false
@@ -96,8 +88,4 @@ function borrows(made: unknown, own: unknown, other: unknown): boolean {
     if (ADDED.test(name)) return false
     return mine === undefined && !isMembers(value) ? made[name] === value : borrows(made[name], mine, value)
   })
-}
-
-function isMembers(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null
 }

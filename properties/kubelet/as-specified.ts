@@ -101,6 +101,8 @@ export const hooksRun: PropertyDefinition = {
     const begun = new Set<string>()
     onFact(cluster, 'poststart-started', ({ containerId }) => void begun.add(`${containerId} postStart`))
     onFact(cluster, 'prestop-started', ({ containerId }) => void begun.add(`${containerId} preStop`))
+    // A container of a pod that is to end may be stopped before its hook begins.
+    onFact(cluster, 'stop-started', ({ containerId }) => void begun.add(`${containerId} postStart`))
     const missing = (fact: OfContainer, hook: string) => {
       report.fail({
         subject: fact.podKey,
@@ -144,6 +146,18 @@ export const containersAreProbed: PropertyDefinition = {
     const hasFlappingProbes = scenario?.faults.some(({ kind }) => kind === 'probe-flap') === true
     const startedAt = new Map<string, Micros>()
     const results = new Map<string, Micros>()
+    /** By uid of the pod: when each of its containers was last started, or its postStart hook ended. */
+    const starts = new Map<string, Map<string, Micros>>()
+    for (const type of ['container-started', 'poststart-ended'] as const)
+      onFact(cluster, type, ({ podUid, container }, at) => {
+        starts.set(podUid, (starts.get(podUid) ?? new Map<string, Micros>()).set(container, at))
+      })
+    /** A kubelet probes a container once the sync that starts it and those behind it is over. */
+    const beganToProbe = ({ metadata, spec }: Pod, isSidecar: boolean): Micros => {
+      const times = starts.get(metadata.uid ?? '')
+      const lacksOne = !isSidecar && spec.containers.some(({ name }) => times?.has(name) !== true)
+      return lacksOne ? cluster.kernel.now : Math.max(...(times?.values() ?? []))
+    }
     onFact(cluster, 'container-started', ({ containerId }, at) => void startedAt.set(containerId, at))
     onFact(cluster, 'probe-result', ({ containerId, kind }, at) => {
       const key = `${containerId} ${kind}`
@@ -152,7 +166,7 @@ export const containersAreProbed: PropertyDefinition = {
     onFact(cluster, 'container-listening', (fact, listeningAt) => {
       const pod = storedPod(cluster, fact)
       const container = pod && specified(pod, fact.container)
-      if (container === undefined) return
+      if (pod === undefined || container === undefined) return
       const kind = container.startupProbe === undefined ? 'readiness' : 'startup'
       const probe = container[`${kind}Probe`]
       const since = startedAt.get(fact.containerId) ?? listeningAt
@@ -167,6 +181,7 @@ export const containersAreProbed: PropertyDefinition = {
         const at = results.get(`${fact.containerId} ${kind}`)
         const earliest = since + (probe.initialDelaySeconds ?? 0) * SECOND - SECOND
         if (at !== undefined && at >= earliest) return
+        if (at === undefined && beganToProbe(pod, !pod.spec.containers.includes(container)) > listeningAt) return
         const what = at === undefined ? `has had no ${kind} probe for` : `got its first ${kind} probe after`
         report.fail({
           subject: fact.podKey,

@@ -26,9 +26,11 @@ const ENDS_OF_PODS = [
 /** Times in a status are whole seconds. */
 const ROUNDING_MICROS: Micros = 1_100_000
 
-function deadlineOf({ spec, status }: Pod): Micros {
-  if (spec.activeDeadlineSeconds === undefined || status?.startTime === undefined) return Number.POSITIVE_INFINITY
-  return parseTime(status.startTime) - EPOCH_UNIX_MICROS + spec.activeDeadlineSeconds * SECOND
+/** The earliest time at which the pod may be past its deadline. Its kubelet may not have written when it started. */
+function deadlineOf({ metadata, spec, status }: Pod): Micros {
+  const start = status?.startTime ?? metadata.creationTimestamp
+  if (spec.activeDeadlineSeconds === undefined || start === undefined) return Number.POSITIVE_INFINITY
+  return parseTime(start) - EPOCH_UNIX_MICROS + spec.activeDeadlineSeconds * SECOND
 }
 
 export const containersStopForAReason: PropertyDefinition = {

@@ -1,6 +1,6 @@
 /** The stored status of a pod matches the containers on its node. */
 import type { Cluster } from '../../src/cluster/index.ts'
-import type { Micros } from '../../src/kernel/index.ts'
+import { EPOCH_UNIX_MICROS, type Micros } from '../../src/kernel/index.ts'
 import type { ContainerRecord, ContainerRuntime } from '../../src/kubelet/index.ts'
 import {
   type Container,
@@ -9,6 +9,7 @@ import {
   isSidecar,
   keyOf,
   type Pod,
+  parseTime,
   uidOnNode,
 } from '../../src/objects/index.ts'
 import type { Monitor, PropertyDefinition, Reporter } from '../../src/trial/scenario/registry.ts'
@@ -29,11 +30,17 @@ function judgePods(
   lieOf: (pod: Pod, runtime: ContainerRuntime) => Lie | undefined,
 ): Monitor {
   let quietAt = 0
+  /** In a cluster that never comes to rest, the trial may end in the first moments of a pod. */
+  const isNew = ({ metadata: { creationTimestamp } }: Pod) => {
+    const madeAt = creationTimestamp === undefined ? 0 : parseTime(creationTimestamp) - EPOCH_UNIX_MICROS
+    return madeAt > quietAt + PATIENCE_MICROS && cluster.kernel.now - madeAt < PATIENCE_MICROS
+  }
   function* lies(): Generator<Lie & { readonly key: string; readonly node: string }> {
     const runtimes = new Map<string, ContainerRuntime | undefined>()
     for (const pod of cluster.truth.list('pods')) {
       const { nodeName: node } = pod.spec
       if (node === undefined || isPodTerminal(pod) || pod.metadata.deletionTimestamp !== undefined) continue
+      if (isNew(pod)) continue
       if (!runtimes.has(node)) runtimes.set(node, cluster.runtimeOn(node))
       const runtime = runtimes.get(node)
       const lie = runtime && lieOf(pod, runtime)

@@ -12,7 +12,8 @@ export const noPacketToDeadPod: PropertyDefinition = {
   id: 'no-packet-to-dead-pod',
   mode: 'always',
   claim: 'no request is sent to a pod that was deleted more than 8 s ago, or longer by what the slowest edge needs',
-  except: 'while the cluster is disturbed; and, in iptables mode, from a source port whose last SYN got no response',
+  except:
+    'while the cluster is disturbed; for Services without a selector; and, in iptables mode, from a source port whose last SYN got no response',
   source:
     'documentation "Virtual IPs and Service Proxies"; kubernetes pkg/proxy/conntrack/cleanup.go, v1.33; Linux nf_conntrack_proto_tcp.c',
   trigger: 'a client sent a request more than 8 s after a serving pod was deleted',
@@ -40,12 +41,15 @@ export const noPacketToDeadPod: PropertyDefinition = {
       goneAt.set(address, now)
       firstGoneAt = Math.min(firstGoneAt, now)
     })
-    cluster.kernel.subscribe('request-finished', ({ backend, startedAt, opened, repeatsSyn, client, from }) => {
+    cluster.kernel.subscribe('request-finished', ({ backend, startedAt, opened, repeatsSyn, client, from, ...of }) => {
       const bound = BOUND_MICROS + edgeMicros(cluster, from)
       if (!opened || repeatsSyn || startedAt - firstGoneAt < bound) return
       report.reached()
       const since = goneAt.get(backend.slice(0, backend.indexOf(':')))
       if (since === undefined || startedAt - since < bound || cluster.calm.disturbedSince(since)) return
+      // As upstream, a Service that loses its selector keeps the slices that it had.
+      const service = cluster.truth.get('services', `${of.namespace}/${of.service}`)
+      if (service !== undefined && service.spec.selector === undefined) return
       report.fail({
         subject: client,
         shape: 'dead-backend',

@@ -44,13 +44,13 @@ export const dnsAnswersEqualEndpoints: PropertyDefinition = {
         return
       }
     }
-    /** The uids of the Services that have had time to reach the servers. */
-    const known = new Set<string | undefined>()
+    /** The specs of Services that have had time to reach the servers. */
+    const known = new WeakSet<Service['spec']>()
     cluster.truth.onChange('services', ({ previous, current }) => {
-      if (previous !== undefined) return
+      if (current === undefined || previous?.spec === current.spec) return
       const since = cluster.kernel.now
       afterwards(cluster, SETTLE_MICROS, () => {
-        if (!cluster.calm.disturbedSince(since)) known.add(current?.metadata.uid)
+        if (!cluster.calm.disturbedSince(since)) known.add(current.spec)
       })
     })
     const asked = new Set<string>()
@@ -61,7 +61,7 @@ export const dnsAnswersEqualEndpoints: PropertyDefinition = {
       afterwards(cluster, SETTLE_MICROS, () => {
         asked.delete(key)
         const service = cluster.truth.get('services', key)
-        if (service !== undefined && known.has(service.metadata.uid)) ask(service, (server) => server.told(key), '')
+        if (service !== undefined && known.has(service.spec)) ask(service, (server) => server.told(key), '')
       })
     })
     return {

@@ -19,13 +19,18 @@ export const onlyReadyEndpoints: PropertyDefinition = {
     /** Addresses that are wrongly listed as ready, by uid of the pod, with the time since when. */
     const since = new Map<string, number>()
     const listed = new Map<string, Set<string>>()
+    /** By key: when a Service was last made or changed. */
+    const changedAt = new Map<string, number>()
+    cluster.truth.onChange('services', ({ key }) => void changedAt.set(key, cluster.kernel.now))
     const check = (uid: string, key: string) => {
       const at = since.get(uid)
       if (at === undefined || cluster.kernel.now - at < BOUND_MICROS || cluster.calm.disturbedSince(at - BOUND_MICROS))
         return
       for (const [slice, uids] of listed) {
-        // Slices whose Service was deleted without them stay as they are.
-        if (!uids.has(uid) || serviceOf(cluster, slice) === undefined) continue
+        // As upstream, slices stay as they are once their Service has lost its selector, or is being deleted or gone without them.
+        const service = uids.has(uid) ? serviceOf(cluster, slice) : undefined
+        if (service?.spec.selector === undefined || service.metadata.deletionTimestamp !== undefined) continue
+        if (cluster.kernel.now - (changedAt.get(keyOf(service)) ?? 0) < BOUND_MICROS) continue
         report.fail({
           subject: key,
           shape: 'unready-endpoint',

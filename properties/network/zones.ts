@@ -32,7 +32,8 @@ export const staysInItsZone: PropertyDefinition = {
         )
         if (near.length === 0) return
         report.reached()
-        if (near.includes(addressIn(backend))) return
+        // A pod that is ending may still serve.
+        if (!endpoints.includes(addressIn(backend)) || near.includes(addressIn(backend))) return
         report.fail({
           subject: `service ${name}`,
           shape: 'left-its-zone',

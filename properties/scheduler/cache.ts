@@ -7,7 +7,8 @@ import type { PropertyDefinition, Reporter } from '../../src/trial/scenario/regi
 export const chargesWhatIsBound: PropertyDefinition = {
   id: 'scheduler-charges-what-is-bound',
   mode: 'always',
-  claim: 'after all faults have healed, every scheduler counts exactly the pods that are bound to each node',
+  claim:
+    'after all faults have healed, every scheduler counts exactly the pods that are bound to each node, and keeps no room for pods that have gone',
   source: 'kubernetes pkg/scheduler/backend/cache (debugger, comparer.go), v1.33',
   trigger: 'the trial ended with bound pods and a running scheduler',
   catches: ['scheduler-counts-deleted-pods'],
@@ -25,7 +26,7 @@ export const chargesWhatIsBound: PropertyDefinition = {
 }
 
 function check(cluster: Cluster, name: string, process: number, report: Reporter): void {
-  const { cache } = cluster.kernel.machineOf(process) as Scheduler
+  const { cache, nominations } = cluster.kernel.machineOf(process) as Scheduler
   let bound = 0
   for (const pod of cluster.truth.list('pods')) {
     const { nodeName } = pod.spec
@@ -40,6 +41,12 @@ function check(cluster: Cluster, name: string, process: number, report: Reporter
       about: [keyOf(pod), nodeName],
       message: `${name} charges ${charged ?? 'no node'} with ${keyOf(pod)}, which is bound to ${nodeName}`,
     })
+    return
+  }
+  const waiting = [...cluster.truth.list('pods')].filter(({ spec }) => spec.nodeName === undefined).length
+  if (nominations.size > waiting) {
+    const message = `${name} keeps room for ${nominations.size} nominated pods, and ${waiting} wait for a node`
+    report.fail({ subject: name, about: ['pods', 'nodes'], shape: 'nominated-ghost', message })
     return
   }
   if (cache.podCount === bound) return

@@ -25,11 +25,20 @@ export function placedPods(truth: Truth): readonly Pod[] {
 
 /** False for a pod with rules that this model does not know, or with a claim that is not bound yet. */
 export function isModelled(truth: Truth, pod: Pod): boolean {
-  if ([...attractions(pod), ...repulsions(pod)].some((term) => term.namespaceSelector !== undefined)) return false
-  return claimKeysOf(pod).every((key) => truth.get('persistentvolumeclaims', key)?.status?.phase !== 'Pending')
+  if (selectsNamespaces(pod)) return false
+  return claimKeysOf(pod).every((key) => !isPending(truth, key))
 }
 
-/** True if the rules of the pod and those of the placed pods let it onto the node. */
+function isPending(truth: Truth, claim: string): boolean {
+  return truth.get('persistentvolumeclaims', claim)?.status?.phase === 'Pending'
+}
+
+/** The rules here know only terms that name their namespaces. */
+export function selectsNamespaces(pod: Pod): boolean {
+  return [...attractions(pod), ...repulsions(pod)].some((term) => term.namespaceSelector !== undefined)
+}
+
+/** True if the rules of the pod and those of the placed pods let it onto the node. A claim that is not bound yet rules out none. */
 export function rulesAllow(truth: Truth, pod: Pod, node: Node, placed: readonly Pod[]): boolean {
   const { schedulingGates = [], schedulerName = 'default-scheduler', topologySpreadConstraints = [] } = pod.spec
   if (schedulingGates.length > 0 || schedulerName !== 'default-scheduler') return false
@@ -38,7 +47,7 @@ export function rulesAllow(truth: Truth, pod: Pod, node: Node, placed: readonly 
     placed.every((other) => conflictOf(truth, pod, node, other) === undefined) &&
     isAttracted(truth, pod, node, placed) &&
     topologySpreadConstraints.every((rule) => keepsSkew(truth, pod, node, rule, placed)) &&
-    claimKeysOf(pod).every((key) => reachesClaim(truth, key, node, placed))
+    claimKeysOf(pod).every((key) => isPending(truth, key) || reachesClaim(truth, key, node, placed))
   )
 }
 

@@ -1,7 +1,7 @@
 /** EndpointSlices and Endpoints agree with their Service and its pods. Follows the documentation "EndpointSlices". */
+import { isLeftOver } from '../../src/cluster/convergence.ts'
 import type { Truth } from '../../src/cluster/index.ts'
 import {
-  type Endpoint,
   type EndpointSlice,
   isPodReady,
   isPodTerminal,
@@ -18,12 +18,6 @@ import { type Audit, byController, isLive } from './counts.ts'
 function described(name: string, address: string, state: readonly boolean[], ports: readonly string[]): string {
   const words = ['ready', 'serving', 'terminating'].filter((_, index) => state[index])
   return `${name} at ${address} (${[...words, ...ports.toSorted()].join(', ')})`
-}
-
-/** A pod that finishes while it is not ready does not wake the controller, and stays in the slices until something else does. */
-function isLeftOver(truth: Truth, { targetRef, conditions }: Endpoint): boolean {
-  const pod = truth.get('pods', `${targetRef?.namespace}/${targetRef?.name}`)
-  return pod !== undefined && isPodTerminal(pod) && conditions?.serving !== true
 }
 
 function listedIn(truth: Truth, slices: readonly EndpointSlice[]): readonly string[] {
@@ -96,6 +90,14 @@ export const services: Audit = function* ({ truth }) {
     yield* differences(subject, 'slices', listedIn(truth, slicesOf(metadata.uid)), wanted)
     if (legacy === undefined || !isLive(legacy)) continue
     const offered = pods.filter((pod) => isOffered(spec, pod)).map(({ status }) => status?.podIP ?? '')
-    yield* differences(subject, 'Endpoints', addresses, offered)
+    // Endpoints too keep a pod that was not ready when it finished. Only such a Service lists it among the ready ones.
+    const ready = (legacy.subsets ?? []).flatMap((subset) => subset.addresses ?? [])
+    const listed = ready.filter((one) => spec.publishNotReadyAddresses !== true || !isLeftOver(truth, one))
+    yield* differences(
+      subject,
+      'Endpoints',
+      listed.map(({ ip }) => ip),
+      offered,
+    )
   }
 }

@@ -1,10 +1,11 @@
 /** Components keep what users applied: they write into objects, and must give back everything else as they found it. */
-import { type Cluster, type WorkloadStep, workloadOf } from '../../src/cluster/index.ts'
-import { type KubeObject, keyOf, RESOURCES, type Resource, resourceOfKind } from '../../src/objects/index.ts'
+import type { Cluster, WorkloadStep } from '../../src/cluster/index.ts'
+import type { KubeObject } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { onFact } from '../define.ts'
 import { etcdCanServe } from '../etcd/serving.ts'
 import { AskedObjects } from './asked.ts'
+import { Mixtures, placeOf } from './mixtures.ts'
 import { effectOf } from './step-effects.ts'
 
 export const appliedSettingsStay: PropertyDefinition = {
@@ -18,6 +19,7 @@ export const appliedSettingsStay: PropertyDefinition = {
   catches: ['planted-careless-updates'],
   monitor(cluster, report) {
     const asked = new AskedObjects(cluster)
+    const mixtures = new Mixtures(cluster)
     /** Objects that a user changed after they were applied last, and the number of such changes under way. */
     const changed = new Map<string, number>()
     /** Objects whose last steps were under way at once. */
@@ -53,7 +55,7 @@ export const appliedSettingsStay: PropertyDefinition = {
             continue
           report.reached()
           const step: WorkloadStep = { id: '', atMicros: 0, kind: 'apply', object: withoutScaledSize(object, cluster) }
-          if (effectOf(step, cluster)?.isThere(stored) !== false) continue
+          if (effectOf(step, cluster, mixtures.isMixed(step))?.isThere(stored) !== false) continue
           report.fail({
             subject: `${resource} ${key}`,
             shape: 'changed',
@@ -69,26 +71,6 @@ export const appliedSettingsStay: PropertyDefinition = {
 /** The controller of Endpoints takes over those of a Service that has had a selector. */
 function isTakenOver({ metadata }: KubeObject): boolean {
   return metadata.labels?.['endpoints.kubernetes.io/managed-by'] !== undefined
-}
-
-/** The object that a step is about, as `resource/key`; the resource for one whose name only the cluster knows. */
-function placeOf(step: WorkloadStep): string | undefined {
-  const workload = workloadOf(step)
-  if (workload !== undefined) {
-    const kind = Object.values(RESOURCES).find((one) => one.kind === workload.kind)
-    return `${kind?.resource}/${workload.namespace}/${workload.name}`
-  }
-  if (step.kind === 'apply') {
-    const kind = resourceOfKind(step.object.apiVersion, step.object.kind)
-    const { namespace, ...metadata } = step.object.metadata
-    const isNamespaced = kind?.namespaced === true
-    const place = { metadata: { ...metadata, ...(isNamespaced ? { namespace: namespace || 'default' } : {}) } }
-    return kind && `${kind.resource}/${keyOf(place as KubeObject)}`
-  }
-  if (step.kind === 'patch-nth' || step.kind === 'delete-nth') return step.resource
-  if (step.kind !== 'patch' && step.kind !== 'delete') return undefined
-  const isNamespaced = RESOURCES[step.resource as Resource]?.namespaced !== false
-  return `${step.resource}/${isNamespaced ? `${step.namespace || 'default'}/` : ''}${step.name}`
 }
 
 function withoutScaledSize(object: KubeObject, { truth }: Cluster): KubeObject {

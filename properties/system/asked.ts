@@ -1,6 +1,6 @@
 /** The objects that users applied, taken from the scenario and not from the store. */
 
-import type { Cluster } from '../../src/cluster/index.ts'
+import type { Cluster, WorkloadStep } from '../../src/cluster/index.ts'
 import type { Operator } from '../../src/cluster/operator.ts'
 import type { Micros } from '../../src/kernel/index.ts'
 import {
@@ -36,13 +36,10 @@ export class AskedObjects {
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
-    onFact(cluster, 'step-started', ({ step }) => {
-      if (step.kind === 'delete-nth') this.#thinned.add(step.resource)
-      if (step.kind !== 'delete') return
-      const namespace = namespaceFor(wordsOf(step.resource), step.namespace)
-      this.#unwanted.add(`${step.resource}/${namespace === undefined ? '' : `${namespace}/`}${step.name}`)
-    })
+    onFact(cluster, 'step-started', ({ step }) => this.#onDeletion(step))
     onFact(cluster, 'step-finished', ({ step, code }) => {
+      // An apply may have overtaken the deletion.
+      if (step.kind === 'delete' && code >= 200 && code < 300) this.#onDeletion(step)
       if (step.kind !== 'apply' || code < 200 || code >= 300) return
       const asked = this.#placeOf(step.object)
       // Objects of a deleted namespace or definition do not return when it is created again.
@@ -52,6 +49,13 @@ export class AskedObjects {
       if (asked !== undefined && stored !== undefined && stored.metadata.deletionTimestamp === undefined)
         this.#unwanted.delete(`${asked.resource}/${asked.key}`)
     })
+  }
+
+  #onDeletion(step: WorkloadStep): void {
+    if (step.kind === 'delete-nth') this.#thinned.add(step.resource)
+    if (step.kind !== 'delete') return
+    const namespace = namespaceFor(wordsOf(step.resource), step.namespace)
+    this.#unwanted.add(`${step.resource}/${namespace === undefined ? '' : `${namespace}/`}${step.name}`)
   }
 
   /** To be called when the quiet phase begins: from then on nothing more is applied. */

@@ -1,5 +1,6 @@
 /** Finds the pods that cannot run whatever the components do, and the objects that wait for these pods. */
 import { type Cluster, servedBy, type Truth } from '../../src/cluster/index.ts'
+import { EPOCH_UNIX_MICROS, MINUTE, type Micros } from '../../src/kernel/index.ts'
 import {
   claimKeysOf,
   isPodReady,
@@ -8,10 +9,14 @@ import {
   type KubeObject,
   keyOf,
   type Pod,
+  parseTime,
 } from '../../src/objects/index.ts'
 import type { Scenario } from '../../src/trial/scenario/scenario.ts'
 import { placeFor } from '../scheduler/room.ts'
-import { isModelled, placedPods } from '../scheduler/rules.ts'
+import { placedPods, selectsNamespaces } from '../scheduler/rules.ts'
+
+/** Twice the default time for which a node keeps the taint of its pressure. */
+const CROWDED_MICROS: Micros = 10 * MINUTE
 
 /** An object as the list of `Cluster.unconverged` names it: `deployment default/web`. */
 export function subjectOf(object: KubeObject): string {
@@ -54,7 +59,7 @@ export function blockedPods(cluster: Cluster): readonly Pod[] {
   return [...truth.list('pods')].filter((pod) => {
     if (isPodReady(pod) || isPodTerminal(pod) || pod.metadata.deletionTimestamp !== undefined) return false
     if (pod.spec.nodeName !== undefined) return claimKeysOf(pod).some((key) => isKeptFrom(pod, key))
-    return placeFor(cluster, pod, placed, isModelled(truth, pod) ? 'rules' : 'room') === undefined
+    return placeFor(cluster, pod, placed, selectsNamespaces(pod) ? 'room' : 'rules') === undefined
   })
 }
 
@@ -72,5 +77,24 @@ export function waitingFor(cluster: Cluster, pods: readonly Pod[]): Set<string> 
 
 /** The subjects that need not reach their desired state at the end: none, unless the scenario says that room is scarce. */
 export function excusedByScarcity(cluster: Cluster, scenario: Scenario | undefined): ReadonlySet<string> {
-  return scenario?.scarce === true ? waitingFor(cluster, blockedPods(cluster)) : new Set()
+  if (scenario?.scarce !== true) return new Set()
+  const waiting = waitingFor(cluster, [...blockedPods(cluster), ...crowdedOut(cluster, scenario)])
+  for (const deployment of pausedWithoutSets(cluster)) waiting.add(subjectOf(deployment))
+  return waiting
+}
+
+/** A paused Deployment makes no ReplicaSet, not even its first. */
+export function pausedWithoutSets({ truth }: Cluster): readonly KubeObject[] {
+  const paused = [...truth.list('deployments')].filter(({ spec }) => spec.paused === true)
+  const owners = new Set([...truth.list('replicasets')].map(({ metadata }) => metadata.ownerReferences?.[0]?.uid))
+  return paused.filter(({ metadata }) => !owners.has(metadata.uid))
+}
+
+/** Pods that were made long after the last fault and evicted all the same: their workloads use more memory than the nodes have left. */
+function crowdedOut({ truth }: Cluster, { durationMicros }: Scenario): readonly Pod[] {
+  const late = EPOCH_UNIX_MICROS + durationMicros + CROWDED_MICROS
+  return [...truth.list('pods')].filter(
+    ({ metadata: { creationTimestamp }, status }) =>
+      status?.reason === 'Evicted' && creationTimestamp !== undefined && parseTime(creationTimestamp) > late,
+  )
 }

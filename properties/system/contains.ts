@@ -26,6 +26,19 @@ export function contains(stored: unknown, asked: unknown): boolean {
   )
 }
 
+/** As `contains`, but lists may have further entries, in any order. */
+export function hasAll(stored: unknown, asked: unknown): boolean {
+  if (stored === asked) return true
+  if (Array.isArray(asked))
+    return asked.every((item) => Array.isArray(stored) && stored.some((one) => hasAll(one, item)))
+  if (!isMembers(asked) || !isMembers(stored)) return contains(stored, asked)
+  return Object.entries(asked).every(([name, value]) => hasAll(stored[name], value))
+}
+
+export function isMembers(value: unknown): value is Members {
+  return typeof value === 'object' && value !== null
+}
+
 /** `0.1` and `100m` are the same quantity. */
 function sameAmount(stored: unknown, asked: unknown): boolean {
   const isAmount = (value: unknown): value is string | number =>

@@ -4,18 +4,20 @@ import type { Micros } from '../../src/kernel/index.ts'
 import { type DaemonSet, eligibilityOf, keyOf } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { DaemonPods, isActive } from '../controllers/daemon-pods.ts'
-import { afterwards, CONTROLLER_LEASE, seconds } from '../define.ts'
+import { afterwards, CONTROLLER_LEASE, onFact, seconds } from '../define.ts'
 import { etcdCanServe } from '../etcd/serving.ts'
 import { excusedByScarcity, subjectOf } from './blocked.ts'
 
 /** Longer than a controller manager's caches and rate limits take. */
 const BOUND_MICROS: Micros = 30_000_000
+const FORBIDDEN = 403
 
 export const daemonsOnEveryNode: PropertyDefinition = {
   id: 'daemonset-on-every-node',
   mode: 'always',
   claim: 'a DaemonSet has a pod on each of its nodes within 30 s, and a ready one at the end',
-  except: 'while the cluster is disturbed; and if etcd can no longer serve the API servers',
+  except:
+    'while the cluster is disturbed, and after admission has refused pods; and if etcd can no longer serve the API servers',
   source: 'documentation "DaemonSet": all (or some) nodes run a copy of a pod',
   trigger: 'there was a node for a DaemonSet',
   catches: ['planted-idle-daemonsets'],
@@ -26,12 +28,20 @@ export const daemonsOnEveryNode: PropertyDefinition = {
     })
     /** The time since when a node has lacked its pod, by uid of the DaemonSet and name of the node. */
     const lacking = new Map<string, Micros>()
+    /** The namespaces in which admission has refused a pod. The controller then backs off for up to 1,000 s. */
+    const refusing = new Set<string | undefined>()
+    onFact(cluster, 'api-request', ({ verb, resource, namespace, code }) => {
+      if (code === FORBIDDEN && verb === 'create' && resource === 'pods') refusing.add(namespace)
+    })
     const isBare = (set: DaemonSet, node: string) =>
       pods.on(set.metadata.uid as string, node).every(({ hasEnded, isLeaving }) => hasEnded && isLeaving)
 
     function look(set: DaemonSet | undefined): void {
       if (set === undefined) return
-      for (const node of placesOf(cluster, set)) {
+      const places = new Set(placesOf(cluster, set))
+      for (const { metadata } of cluster.truth.list('nodes'))
+        if (lacking.size > 0 && !places.has(metadata.name)) lacking.delete(`${set.metadata.uid}/${metadata.name}`)
+      for (const node of places) {
         report.reached()
         const place = `${set.metadata.uid}/${node}`
         if (!isBare(set, node)) lacking.delete(place)
@@ -48,6 +58,7 @@ export const daemonsOnEveryNode: PropertyDefinition = {
       if (lacking.get(place) !== since || set === undefined || `${set.metadata.uid}/${node}` !== place) return
       lacking.delete(place)
       if (!isBare(set, node) || !placesOf(cluster, set).includes(node)) return
+      if (refusing.has(set.metadata.namespace)) return
       if (cluster.calm.disturbedSince(since) || !cluster.calm.leaderSteady(CONTROLLER_LEASE)) return
       report.fail({
         subject: `DaemonSet ${key}`,

@@ -12,7 +12,7 @@ import {
 } from '../../src/objects/index.ts'
 import { onFact } from '../define.ts'
 import { isAvailable, isLive } from '../statuses/counts.ts'
-import { blockedPods, waitingFor, withOwners } from './blocked.ts'
+import { blockedPods, pausedWithoutSets, waitingFor, withOwners } from './blocked.ts'
 
 /** The back-off of a work queue doubles up to this time. It begins at 5 ms, and at 1 s in these controllers. */
 const BACK_OFF_MICROS: Micros = 1_000 * SECOND
@@ -65,7 +65,10 @@ export class Delays {
     const objects = servedBy(topology)
       .all.flatMap(({ resource }) => [...truth.list(resource)] as KubeObject[])
       .filter((object) => this.#delays(object, since))
-    const excused = new Set([...waitingFor(cluster, pods), ...withOwners(cluster, objects)])
+    const excused = new Set([
+      ...waitingFor(cluster, pods),
+      ...withOwners(cluster, [...objects, ...pausedWithoutSets(cluster)]),
+    ])
     for (const object of [...pods, ...objects]) excused.add(`namespace ${object.metadata.namespace}`)
     for (const quota of truth.list('resourcequotas'))
       if (wasDisturbed || this.#overcharged.has(quota.metadata.namespace ?? ''))

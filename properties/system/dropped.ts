@@ -11,13 +11,15 @@ import { subjectOf } from './blocked.ts'
 /** Controllers whose queue drops a key, and the kind that the key names. */
 const DROPPED_KINDS: Readonly<Record<string, string>> = { deployment: 'deployment', endpointslice: 'service' }
 
+const RETRIES = 15
+
 export class DroppedKeys {
   readonly #dropped = new Set<string>()
 
   constructor(cluster: Cluster) {
     const dropped = this.#dropped
-    onFact(cluster, 'sync-given-up', ({ controller, key }) => {
-      dropped.add(`${DROPPED_KINDS[controller]} ${key}`)
+    onFact(cluster, 'sync-given-up', ({ controller, key, failures }) => {
+      if (failures >= RETRIES) dropped.add(`${DROPPED_KINDS[controller]} ${key}`)
     })
     // The garbage collector acts when a finalizer of its own appears. After a new list it may not see that one went and came back.
     onFact(cluster, 'step-started', ({ step }, at) => {

@@ -3,7 +3,7 @@ import { mergePatch } from '../../src/apiserver/merge-patch.ts'
 import { withoutNewerFields } from '../../src/apiserver/newer.ts'
 import type { Cluster, WorkloadStep } from '../../src/cluster/index.ts'
 import { type KubeObject, RESOURCES, type Resource, resourceOfKind } from '../../src/objects/index.ts'
-import { contains } from './contains.ts'
+import { contains, hasAll } from './contains.ts'
 
 export interface Effect {
   readonly resource: Resource
@@ -15,8 +15,8 @@ export interface Effect {
 
 const UNSCHEDULABLE = { spec: { unschedulable: true } }
 
-/** Undefined for steps whose target only the cluster knows. */
-export function effectOf(step: WorkloadStep, { truth, topology }: Cluster): Effect | undefined {
+/** Undefined for steps whose target only the cluster knows. `isMixed`: the object's lists may keep further entries. */
+export function effectOf(step: WorkloadStep, { truth, topology }: Cluster, isMixed = false): Effect | undefined {
   const { kubernetes } = topology
   const asks = (resource: Resource, key: string, given: unknown): Effect => {
     // Write-only field: the API stores its contents in `data`.
@@ -26,7 +26,7 @@ export function effectOf(step: WorkloadStep, { truth, topology }: Cluster): Effe
       key,
       isThere(stored) {
         if (stored === undefined) return false
-        if (contains(stored, patch)) return true
+        if (contains(stored, patch) || (isMixed && hasAll(stored, patch))) return true
         // An older release drops fields that it does not know, and defaults drop some without a meaning beside the others.
         const kind = RESOURCES[resource]
         const known = withoutNewerFields(kind, mergePatch(stored, patch) as KubeObject, kubernetes)

@@ -4,6 +4,7 @@ import type { Micros } from '../../src/kernel/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { afterwards, onFact, seconds } from '../define.ts'
 import { etcdCanServe } from '../etcd/serving.ts'
+import { Mixtures } from './mixtures.ts'
 import { type Effect, effectOf } from './step-effects.ts'
 
 /** The limit for one step. Reads and writes take milliseconds, but a step may wait for its namespace or kind. */
@@ -29,7 +30,6 @@ interface Open {
   /** The uid of the object that the step found. */
   readonly uid: string | undefined
   isSeen: boolean
-  readonly isApply: boolean
   readonly since: Micros
 }
 
@@ -45,6 +45,7 @@ export const stepsTakeEffect: PropertyDefinition = {
   monitor(cluster, report) {
     const open = new Map<string, Open>()
     const { truth } = cluster
+    const mixtures = new Mixtures(cluster)
     let isQuiet = false
     for (const { resource } of servedBy(cluster.topology).all)
       truth.onChange(resource, ({ key, current }) => {
@@ -57,20 +58,13 @@ export const stepsTakeEffect: PropertyDefinition = {
         }
       })
     onFact(cluster, 'step-started', ({ id, step }) => {
-      const effect = effectOf(step, cluster)
+      const effect = effectOf(step, cluster, mixtures.isMixed(step))
       const stored = effect && truth.get(effect.resource, effect.key)
       const one: Open = {
         since: cluster.kernel.now,
         effect,
-        isApply: step.kind === 'apply',
         uid: stored?.metadata.uid,
         isSeen: effect?.isThere(stored) ?? true,
-      }
-      // An apply reads the object and then patches what differs, so a change in between may leave a mixture.
-      for (const other of open.values()) {
-        if (other.effect?.resource !== effect?.resource || other.effect?.key !== effect?.key) continue
-        other.isSeen ||= other.isApply
-        one.isSeen ||= one.isApply
       }
       open.set(id, one)
       const { since } = one
@@ -110,6 +104,8 @@ export const stepsTakeEffect: PropertyDefinition = {
       if (code < 200 || code >= 300) return
       report.reached()
       if (one.isSeen || isThere(stored)) return
+      // An apply reads the object and then patches what differs, so a change in between may leave a mixture.
+      if (step.kind === 'apply' && mixtures.wasCrossed(id)) return
       report.fail({
         subject: `${resource} ${key}`,
         shape: 'no-effect',

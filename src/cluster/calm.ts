@@ -6,7 +6,7 @@
 import { type Kernel, type Micros, type ProcessId, SECOND } from '../kernel/index.ts'
 
 /** The time for which the consequences of a fault last after it healed: leases run out, connections are found dead, back-offs end. */
-const AFTERMATH_MICROS: Micros = 45 * SECOND
+export const AFTERMATH_MICROS: Micros = 45 * SECOND
 /** The time that a new leader needs until its caches are complete. */
 const SETTLED_MICROS: Micros = 10 * SECOND
 

@@ -6,6 +6,7 @@
 import type { Informer } from '../client/index.ts'
 import {
   type AnyKind,
+  type Endpoint,
   type EndpointSlice,
   isKeptForItsCount,
   isPodReady,
@@ -111,6 +112,15 @@ function groupByController(objects: Iterable<KubeObject>): Map<string, KubeObjec
   return groups
 }
 
+/** A pod that finishes while it is not ready does not wake the controller, and stays in the slices until something else does. */
+export function isLeftOver(
+  truth: Truth,
+  { targetRef, conditions }: Pick<Endpoint, 'targetRef' | 'conditions'>,
+): boolean {
+  const pod = truth.get('pods', `${targetRef?.namespace}/${targetRef?.name}`)
+  return pod !== undefined && isPodTerminal(pod) && conditions?.serving !== true
+}
+
 /** Each service's ready endpoints are exactly the addresses of its ready pods. */
 function endpointGaps(truth: Truth, pods: readonly Pod[], missing: string[]): void {
   const slicesByService = new Map<string, EndpointSlice[]>()
@@ -139,7 +149,8 @@ function endpointGaps(truth: Truth, pods: readonly Pod[], missing: string[]): vo
     if (slices.length === 0) missing.push(`service ${keyOf(service)} has no endpoint slice`)
     for (const slice of slices) {
       for (const endpoint of slice.endpoints) {
-        if (endpoint.conditions?.ready !== false) for (const address of endpoint.addresses) listed.add(address)
+        if (endpoint.conditions?.ready !== false && !isLeftOver(truth, endpoint))
+          for (const address of endpoint.addresses) listed.add(address)
       }
     }
     for (const address of wanted)

@@ -22,6 +22,7 @@ import { Discovery } from './discovery.ts'
 import type { ControllerFact } from './facts.ts'
 import { INDEXERS } from './indexes.ts'
 import type { CompleteOptions } from './options.ts'
+import type { Expected } from './owned/expectations.ts'
 import { type Moment, ThrottledRunner } from './throttle.ts'
 
 /** One controller of the manager. */
@@ -31,6 +32,8 @@ export interface Controller {
   start(out: Out): void
   /** This process no longer leads: nothing may be sent from now on. */
   stop(out: Out): void
+  /** For oracles. Only controllers that keep expectations have it. */
+  expected?(): readonly Expected[]
 }
 
 /** A controller in the manager's list. */

@@ -10,4 +10,5 @@ export type { MetricsApi, Reading, Sample } from './horizontalpodautoscaler/metr
 export { ControllerManager } from './manager.ts'
 export { computeZoneState, type EvictionRates, type ZoneState } from './nodelifecycle/zones.ts'
 export type { ControllerManagerOptions } from './options.ts'
+export type { Expected } from './owned/expectations.ts'
 export { computePodsToDelete } from './replicaset/ranking.ts'

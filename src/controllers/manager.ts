@@ -30,6 +30,7 @@ import { NamespaceController } from './namespace/controller.ts'
 import { NodeLifecycleController } from './nodelifecycle/controller.ts'
 import { TaintEvictionController } from './nodelifecycle/taint-eviction.ts'
 import { type CompleteOptions, type ControllerManagerOptions, completeControllerManagerOptions } from './options.ts'
+import type { Expected } from './owned/expectations.ts'
 import { PersistentVolumeController } from './persistentvolume/controller.ts'
 import { PodGarbageCollector } from './podgc/controller.ts'
 import { ReplicaSetController } from './replicaset/controller.ts'
@@ -89,6 +90,11 @@ export class ControllerManager implements Machine, LeaderCallbacks {
   /** The factory of the present term, for faults that slow its consumers down. */
   get factory(): InformerFactory | undefined {
     return this.#term?.factory
+  }
+
+  /** The owners for which its controllers wait to see pods come or go, for oracles. */
+  expected(): readonly Expected[] {
+    return this.#term?.controllers.flatMap((controller) => controller.expected?.() ?? []) ?? []
   }
 
   onStart(out: Out): void {

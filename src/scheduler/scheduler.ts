@@ -56,7 +56,8 @@ export class Scheduler implements Machine, QueueListener, BinderListener {
   readonly #nodes: Informer<Node>
   readonly #queue: SchedulingQueue
   readonly #binder: Binder
-  readonly #nominations = new Nominations()
+  /** The pods for which this replica keeps room on a node. Oracles read it. */
+  readonly nominations = new Nominations()
   readonly #namespaces = new NamespaceLabels()
   /** Only where PriorityClasses are served. */
   readonly #preemptor: Preemptor | undefined
@@ -97,7 +98,7 @@ export class Scheduler implements Machine, QueueListener, BinderListener {
     this.#defaultSpread = complete.release === undefined ? undefined : new DefaultSpread()
     this.#legacy = this.#newLegacyPolicy()
     this.#algorithm = this.#newAlgorithm()
-    this.#handlers = new ClusterHandlers(complete, this.#cache, this.#queue, this.#binder, this.#nominations)
+    this.#handlers = new ClusterHandlers(complete, this.#cache, this.#queue, this.#binder, this.nominations)
     this.#nodes = this.#factory.informer('nodes')
     this.#nodes.addHandler(this.#handlers.nodes)
     this.#pods = this.#factory.informer('pods')
@@ -221,7 +222,7 @@ export class Scheduler implements Machine, QueueListener, BinderListener {
     this.#pods.flush(out)
     this.#queue.clear(out)
     this.#binder.clear()
-    this.#nominations.clear()
+    this.nominations.clear()
     this.#preemptor?.clear()
     this.#volumes?.clear()
     this.#expiring.clear()
@@ -236,7 +237,7 @@ export class Scheduler implements Machine, QueueListener, BinderListener {
     return new Algorithm(streams.get('scheduler/tie'), NODES_TO_SCORE_PERCENT, {
       defaultSpread: this.#defaultSpread,
       release,
-      nominations: this.#nominations,
+      nominations: this.nominations,
       decisions,
       legacy: this.#legacy,
     })
@@ -261,7 +262,7 @@ export class Scheduler implements Machine, QueueListener, BinderListener {
       client: this.client,
       recorder: this.#recorder,
       rand: this.#options.streams.get('scheduler/preemption'),
-      nominations: this.#nominations,
+      nominations: this.nominations,
       pod: (key) => this.#pods.get(key),
       budgets: () => [...budgets.list()],
       retry: (id, out) => this.#queue.retry(id, out),
@@ -314,7 +315,7 @@ export class Scheduler implements Machine, QueueListener, BinderListener {
       this.#queue.done(id)
       if (!this.#cache.hasPod(id)) {
         this.#cache.assume(pod.info, choice.node)
-        this.#nominations.delete(id)
+        this.nominations.delete(id)
         const { name } = this.#options
         const fact: PodAssumedFact = { type: 'pod-assumed', pod: key, uid: id, node: choice.node, scheduler: name }
         out.note(fact)
@@ -328,7 +329,7 @@ export class Scheduler implements Machine, QueueListener, BinderListener {
   #preempt({ info }: QueuedPod, preemption: Preemption | undefined, out: Out): void {
     if (preemption === undefined || this.#pods.get(info.key) === undefined) return
     if (preemption.victims !== undefined) this.#preemptor?.carryOut(info, preemption.victims, out)
-    else if (!preemption.keepsNomination) this.#nominations.delete(info.id)
+    else if (!preemption.keepsNomination) this.nominations.delete(info.id)
   }
 
   /** Binds the pod's volumes first, if it has any to bind. */
@@ -371,7 +372,7 @@ export class Scheduler implements Machine, QueueListener, BinderListener {
     const before = current.status?.conditions
     const condition = { type: 'PodScheduled', status: 'False', reason: 'Unschedulable', message } as const
     const conditions = withCondition(before, condition, timestamp(out.wall))
-    const nominated = this.#nominations.nodeOf(id)
+    const nominated = this.nominations.nodeOf(id)
     const moves = (nominated ?? '') !== (current.status?.nominatedNodeName ?? '')
     if (conditions === before && !moves) return
     const { namespace, name } = current.metadata

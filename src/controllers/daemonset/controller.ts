@@ -28,7 +28,7 @@ import {
 } from '../../objects/index.ts'
 import type { Controller, ControllerContext } from '../context.ts'
 import { claim } from '../owned/claim.ts'
-import { Expectations } from '../owned/expectations.ts'
+import { Expectations, type Expected } from '../owned/expectations.ts'
 import { OwnedHandler, OwnerHandler } from '../owned/handlers.ts'
 import { OwnerQueue } from '../owned/owner-queue.ts'
 import { WrittenVersions } from '../written.ts'
@@ -88,6 +88,10 @@ export class DaemonSetController implements Controller {
 
   stop(out: Out): void {
     this.#loop.stop(out)
+  }
+
+  expected(): readonly Expected[] {
+    return this.#expectations.outstanding(this.name)
   }
 
   #forget(key: string): void {

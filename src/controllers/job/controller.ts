@@ -33,7 +33,7 @@ import {
 } from '../../objects/index.ts'
 import type { Controller, ControllerContext } from '../context.ts'
 import { claim } from '../owned/claim.ts'
-import { TrackingExpectations } from '../owned/expectations.ts'
+import { type Expected, TrackingExpectations } from '../owned/expectations.ts'
 import { controllerOf } from '../owners.ts'
 import { WrittenVersions } from '../written.ts'
 import { newCondition, withJobCondition } from './conditions.ts'
@@ -80,6 +80,10 @@ export class JobController implements Controller {
   stop(out: Out): void {
     this.#loop.stop(out)
     this.#orphans.stop(out)
+  }
+
+  expected(): readonly Expected[] {
+    return this.#expectations.outstanding(this.name)
   }
 
   #forget(key: string): void {

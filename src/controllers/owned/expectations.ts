@@ -14,6 +14,13 @@ interface Counts {
   readonly since: Micros
 }
 
+/** An owner for which a controller waits to see pods come or go. */
+export interface Expected {
+  readonly controller: string
+  readonly owner: string
+  readonly since: Micros
+}
+
 /** Plain numbers, as DaemonSets have them: two notices about one pod that is being deleted count twice. */
 export class Expectations {
   readonly #byOwner = new Map<string, Counts>()
@@ -48,6 +55,12 @@ export class Expectations {
     const counts = this.#byOwner.get(owner)
     if (counts === undefined || (counts.creations <= 0 && counts.deletions <= 0)) return undefined
     return counts.since + LIFETIME_MICROS
+  }
+
+  /** The owners that have outstanding expectations, for oracles. */
+  outstanding(controller: string): readonly Expected[] {
+    const waiting = [...this.#byOwner].filter(([owner]) => this.expiresAt(owner) !== undefined)
+    return waiting.map(([owner, { since }]) => ({ controller, owner, since }))
   }
 
   /** The owner is gone; a new one of the same name starts clean. */

@@ -30,7 +30,7 @@ import {
 import type { Controller, ControllerContext } from '../context.ts'
 import { BY_OWNER } from '../indexes.ts'
 import { claim } from '../owned/claim.ts'
-import { TrackingExpectations } from '../owned/expectations.ts'
+import { type Expected, TrackingExpectations } from '../owned/expectations.ts'
 import { changesReadiness, OwnedHandler, OwnerHandler } from '../owned/handlers.ts'
 import { OwnerQueue } from '../owned/owner-queue.ts'
 import { controllerOf, controllerReference, orphanIndexValue } from '../owners.ts'
@@ -87,6 +87,10 @@ export class ReplicaSetController implements Controller {
 
   stop(out: Out): void {
     this.#loop.stop(out)
+  }
+
+  expected(): readonly Expected[] {
+    return this.#expectations.outstanding(this.name)
   }
 
   #forget(key: string): void {

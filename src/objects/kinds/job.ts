@@ -169,13 +169,18 @@ function jobGaps(job: Job, view: RestView): readonly string[] {
   if (spec.suspend === true) return active.length === 0 ? [] : [`${name} is suspended and has ${active.length} pods`]
   const ended = owned.find((pod) => isPodTerminal(pod) && isTracked(pod) && !isKeptForItsCount(job, pod))
   if (ended !== undefined) return [`${name} has not counted pod ${ended.metadata.name}, which has ended`]
-  const wanted = wantedPods(job, owned, view)
+  const wanted = isEnding(job) ? 0 : wantedPods(job, owned, view)
   if (active.length !== wanted) return [`${name} has ${active.length} pods, wants ${wanted}`]
   // A Job ends only after its last pod, and a pod on a lost node never stops.
   const isHeld = owned.some((pod) => !isPodTerminal(pod) && view.isLost(pod.spec.nodeName ?? ''))
   if (wanted === 0 && spec.parallelism !== 0 && !isHeld) return [`${name} has all completions and has not finished`]
   const idle = active.find((pod) => pod.status?.phase !== 'Running')
   return idle === undefined ? [] : [`${name} waits for pod ${idle.metadata.name} to run`]
+}
+
+/** The outcome is decided, and the Job waits for its last pods to stop. */
+function isEnding({ status }: Job): boolean {
+  return ['FailureTarget', 'SuccessCriteriaMet'].some((type) => isConditionTrue(status?.conditions, type))
 }
 
 /** How many pods should be active when the Job is at rest. */
