@@ -281,3 +281,24 @@ export const ETCD_SUITES: SuiteList = [
     durationMicros: 20 * SECOND,
   }),
 ]
+
+export const LATER_ETCD_SUITES: SuiteList = [
+  suite('etcd-catch-up', 'members of etcd that fall behind and need a snapshot, or die while they catch up', {
+    topology: fc.constantFrom<Topology>(
+      { ...ETCD_ONLY, etcdSnapshotEntries: 20 },
+      { ...ETCD_ONLY, etcdSnapshotEntries: 20, spareEtcdMembers: 1 },
+    ),
+    objects: [],
+    traffic: false,
+    etcdClients: {
+      least: 2,
+      most: 3,
+      kinds: ['delete', 'txn', 'compact', 'watch', 'serializable-get', 'lease-grant', 'leased-put'],
+      everyMicros: [40 * MILLISECOND, 100 * MILLISECOND],
+    },
+    workload: { kinds: ['etcd-member-add', 'etcd-member-promote', 'etcd-defragment'], least: 0, most: 3 },
+    faults: { kinds: ['crash-at-sync', 'partition', 'pause-process'], least: 1, most: 3 },
+    quietStartMicros: 4 * SECOND,
+    durationMicros: 25 * SECOND,
+  }),
+]

@@ -8,7 +8,7 @@ import { CLUSTER_SUITES } from './cluster.ts'
 import { CONTROL_PLANE_SUITES } from './control-plane.ts'
 import { CUSTOM_KIND_SUITES } from './custom-kinds.ts'
 import { DAEMONSET_SUITES } from './daemonsets.ts'
-import { ETCD_SUITES } from './etcd.ts'
+import { ETCD_SUITES, LATER_ETCD_SUITES } from './etcd.ts'
 import { EVERYDAY_SUITES } from './everyday.ts'
 import { EVERYTHING_SUITES } from './everything.ts'
 import { JOB_SUITES } from './jobs.ts'
@@ -22,6 +22,7 @@ import { QUOTA_SUITES } from './quotas.ts'
 import type { SuiteList } from './recipes.ts'
 import { SCHEDULER_SUITES } from './scheduler.ts'
 import { STATEFULSET_SUITES } from './statefulsets.ts'
+import { stormsUpon } from './storms.ts'
 import { VOLUME_SUITES } from './volumes.ts'
 import { WAY_SUITES } from './ways.ts'
 
@@ -42,6 +43,18 @@ const TAILORED: SuiteList = [
   ...PROXY_MODE_SUITES,
   ...ROUTE_SUITES,
 ]
+/** The suites about what controllers, schedulers, kubelets and proxies do. */
+const OF_COMPONENTS: SuiteList = [
+  ...SCHEDULER_SUITES,
+  ...DAEMONSET_SUITES,
+  ...VOLUME_SUITES,
+  ...STATEFULSET_SUITES,
+  ...NETWORK_SUITES,
+  ...JOB_SUITES,
+  ...QUOTA_SUITES,
+  ...AUTOSCALER_SUITES,
+  ...MEMORY_SUITES,
+]
 const BROAD: SuiteList = [...MIDWAY_SUITES, ...EVERYDAY_SUITES]
 
 /** In the order of `seatrial list suites`. `run` and `fuzz` go through the suites in this order, so it decides their trials. */
@@ -56,4 +69,6 @@ export const SUITES: SuiteList = [
   ...WAY_SUITES,
   ...BOTTLENECK_SUITES,
   ...LATER_BROAD_SUITES,
+  ...LATER_ETCD_SUITES,
+  stormsUpon(OF_COMPONENTS),
 ]

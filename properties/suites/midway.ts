@@ -7,10 +7,12 @@ import { SMALL_TOPOLOGY, type Topology } from '../../src/cluster/index.ts'
 import type { KubeObject, StatefulSet } from '../../src/objects/index.ts'
 import { even } from '../../src/trial/draw/arbitraries.ts'
 import { Dice, type Recipe, type Scenario } from '../../src/trial/index.ts'
+import { withKinds } from '../../src/trial/scenario/kinds.ts'
 import { CALM_GROUPS, GROUPS } from './every-kind.ts'
 import { LEAN, SECOND, type SuiteList, suite } from './recipes.ts'
-import { varied } from './settings.ts'
-import { outages, storm, strikes, withFaults, wrongClocks } from './strikes.ts'
+import { varied, withLabelledNodes } from './settings.ts'
+import { storms } from './storms.ts'
+import { outages, strikes, withFaults, wrongClocks } from './strikes.ts'
 
 /** Programs that take their start and their end in different ways. */
 const PROGRAMS = fc
@@ -23,12 +25,27 @@ const PROGRAMS = fc
     'registry.example/db': program,
     'registry.example/bank': program,
     'registry.example/solo': program,
+    'registry.example/agent': program,
+    'registry.example/gate': program,
+    'registry.example/old': program,
     'registry.example/batch': { exitAfterMicros: 4 * SECOND },
     'registry.example/failing': { exitAfterMicros: 2 * SECOND, exitCode: 3 },
   }))
 
-/** Settings that an object gets besides its own. */
-const SETTINGS_MOST = 3
+/** How much goes on in a scenario. */
+interface Density {
+  /** One of these is the number of groups of objects. */
+  readonly groups: readonly number[]
+  /** The most settings that an object gets besides its own. */
+  readonly settings: number
+  /** The least and the most pairs of moves. */
+  readonly meetings: readonly [number, number]
+}
+
+const SPARSE: Density = { groups: [1, 2, 2, 3, 3], settings: 3, meetings: [3, 8] }
+/** A fault meets every setting and every move of its scenario, so twice as much of both tries four times as many pairs. */
+const DENSE: Density = { groups: [3, 4, 5], settings: 12, meetings: [8, 16] }
+
 const THREE_NODES: Topology = { ...LEAN, nodes: 3 }
 
 function places(...bases: readonly Topology[]): Arbitrary<Topology> {
@@ -55,22 +72,27 @@ function dependsOnTiming({ kind, ...parts }: KubeObject): boolean {
 }
 
 /** Some of the groups with further settings, and the steps of people who also give these objects other settings. */
-function people(groups: typeof GROUPS, kinds: 'midway' | 'declared'): Pick<Recipe, 'objects' | 'workload' | 'apps'> {
+function people(
+  groups: typeof GROUPS,
+  kinds: 'midway' | 'declared',
+  density = SPARSE,
+): Pick<Recipe, 'objects' | 'workload' | 'apps'> {
+  const [least, most] = density.meetings
   // Two groups may have an object of the same name.
   const byPlace = (objects: readonly KubeObject[]) => new Map(objects.map((object) => [placeOf(object), object]))
   const plain = byPlace(groups.flat())
   const vary = (object: KubeObject, dice: Dice) => {
-    const other = varied(object, SETTINGS_MOST, dice)
+    const other = varied(object, density.settings, dice)
     return kinds === 'declared' && dependsOnTiming(other) ? object : other
   }
   return {
     objects: even(0, 0x7fff_ffff).map((seed) => {
       const dice = new Dice(seed, 'settings')
-      const chosen = Array.from({ length: dice.pick([1, 2, 2, 3, 3]) }, () => dice.pick(groups))
+      const chosen = Array.from({ length: dice.pick(density.groups) }, () => dice.pick(groups))
       return [...byPlace(chosen.flat()).values()].map((object) => vary(object, dice))
     }),
     apps: PROGRAMS,
-    workload: { kinds, least: 3, most: 8, vary: (object, dice) => vary(plain.get(placeOf(object)) ?? object, dice) },
+    workload: { kinds, least, most, vary: (object, dice) => vary(plain.get(placeOf(object)) ?? object, dice) },
   }
 }
 
@@ -83,7 +105,8 @@ function broad(
 ): SuiteList[number] {
   return (registry) => {
     const made = suite(id, title, { traffic: { everyMicros: SECOND }, scarce: true, ...recipe })(registry)
-    const finished = (scenario: Scenario) => finish(scenario, new Dice(Number(scenario.seed), id))
+    const finished = (scenario: Scenario) =>
+      withLabelledNodes(finish(withKinds(scenario), new Dice(Number(scenario.seed), id)))
     return { ...made, isBroad: true, keepsSteps: true, arbitrary: (options) => made.arbitrary(options).map(finished) }
   }
 }
@@ -99,10 +122,22 @@ const midway = broad(
   (scenario, dice) => {
     // Bounds of time hold only in a cluster that nothing disturbs.
     if (dice.chance(1, 5)) return { ...scenario, faults: [] }
-    if (dice.chance(2, 3)) return withFaults({ ...scenario, faults: [] }, storm(scenario, dice))
+    if (dice.chance(2, 3)) return withFaults({ ...scenario, faults: [] }, storms(scenario, 1, dice))
     const clocks = dice.chance(1, 8) ? wrongClocks(scenario, dice) : []
     return withFaults(scenario, [...strikes(scenario, dice.integer(0, 3), dice), ...clocks])
   },
+)
+
+const stormy = broad(
+  'storms',
+  'many objects with many settings, upon which people act while one or two kinds of trouble last',
+  {
+    ...people(GROUPS, 'midway', DENSE),
+    topology: places(LEAN, THREE_NODES, THREE_NODES),
+    faults: { least: 0, most: 0 },
+    durationMicros: 60 * SECOND,
+  },
+  (scenario, dice) => withFaults(scenario, storms(scenario, dice.pick([0, 1, 1, 1, 2, 2]), dice)),
 )
 
 const nodeOutages = broad(
@@ -131,5 +166,5 @@ const twins = broad(
   (scenario, dice) => ({ ...withFaults(scenario, strikes(scenario, dice.integer(1, 3), dice)), twin: true }),
 )
 
-export const MIDWAY_SUITES: SuiteList = [(registry) => ({ ...midway(registry), turns: 4 })]
-export const LATER_BROAD_SUITES: SuiteList = [nodeOutages, twins]
+export const MIDWAY_SUITES: SuiteList = [(registry) => ({ ...midway(registry), turns: 2 })]
+export const LATER_BROAD_SUITES: SuiteList = [nodeOutages, twins, (registry) => ({ ...stormy(registry), turns: 5 })]

@@ -10,9 +10,11 @@ import { database } from './statefulsets.ts'
 import { web } from './workloads.ts'
 
 const TOPOLOGY = { etcdMembers: 1, apiServers: 1, controllerManagers: 1, schedulers: 1, nodes: 2, zones: 1 } as const
+/** In scenarios a step gives this label to the nodes. */
+const LABELS = { 'example.com/pool': 'general' }
 
 function bootedWith(objects: readonly KubeObject[]): TestCluster {
-  const world = new TestCluster({ topology: { ...TOPOLOGY, kinds: neededKinds(objects) } })
+  const world = new TestCluster({ topology: { ...TOPOLOGY, nodeLabels: LABELS, kinds: neededKinds(objects) } })
   const refused: string[] = []
   world.cluster.kernel.subscribe('object-refused', ({ refusal }) => refused.push(refusal.message))
   world.boot(...objects)

@@ -3,6 +3,7 @@
  * draw a few for the objects that they run, so that every combination may come up.
  */
 import { mergePatch } from '../../src/apiserver/merge-patch.ts'
+import { namesOf, type WorkloadStep } from '../../src/cluster/index.ts'
 import {
   type Container,
   type Kind,
@@ -13,13 +14,18 @@ import {
   resourceOfKind,
   validateCreate,
 } from '../../src/objects/index.ts'
-import type { Dice } from '../../src/trial/index.ts'
+import type { Dice, Scenario } from '../../src/trial/index.ts'
+import { SECOND } from './recipes.ts'
 
 type PodSetting = (spec: PodSpec, labels: Readonly<Record<string, string>>) => Partial<PodSpec>
 
 /** A named release refuses more than a cluster without one. */
 const STRICTEST = '1.37'
 const HOST = 'kubernetes.io/hostname'
+/** A label that people give to every node. A kubelet knows it from the API only. */
+const POOL = 'example.com/pool'
+/** Nodes have registered by then. */
+const REGISTERED_MICROS = 6 * SECOND
 
 /** Changes the first container. */
 function main(change: (container: Container) => Partial<Container>): PodSetting {
@@ -40,10 +46,22 @@ function probing(handler: Partial<Probe>): PodSetting {
   }))
 }
 
+/** Adds an init container behind those that the pod has. */
+function initializing(container: Container): PodSetting {
+  return ({ initContainers = [] }) => ({ initContainers: [...initContainers, container] })
+}
+
+const SMALL = { requests: { cpu: '10m', memory: '8Mi' } }
+const PREPARE: Container = { name: 'prepare', image: 'registry.example/prepare:v1', resources: SMALL }
+const PROXY: Container = { name: 'proxy', image: 'registry.example/proxy:v1', restartPolicy: 'Always' }
+const LISTENS: Probe = { tcpSocket: { port: 15_021 }, periodSeconds: 2 }
 const READY: Probe = { httpGet: { path: '/ready', port: 8080 } }
 
 /** For programs that run until they are stopped. */
 const SERVING: readonly PodSetting[] = [
+  ({ containers }) => ({
+    containers: [...containers, { name: 'logs', image: 'registry.example/logs:v1', resources: SMALL }],
+  }),
   probing({ tcpSocket: { port: 8080 } }),
   probing({ exec: { command: ['cat', '/tmp/ready'] } }),
   probing({ grpc: { port: 8080 } }),
@@ -64,24 +82,17 @@ const ANY: readonly PodSetting[] = [
   })),
   main(() => ({ envFrom: [{ configMapRef: { name: 'house', optional: true } }] })),
   () => ({ terminationGracePeriodSeconds: 0 }),
-  () => ({ terminationGracePeriodSeconds: 12 }),
+  () => ({ terminationGracePeriodSeconds: 15 }),
   () => ({ shareProcessNamespace: true }),
   () => ({ nodeSelector: { 'kubernetes.io/os': 'linux' } }),
   ({ volumes = [] }) => ({ volumes: [...volumes, { name: 'cache', emptyDir: {} }] }),
-  ({ containers }) => ({
-    initContainers: [{ name: 'prepare', image: 'registry.example/prepare:v1', resources: containers[0]?.resources }],
-  }),
-  () => ({
-    initContainers: [
-      {
-        name: 'proxy',
-        image: 'registry.example/proxy:v1',
-        restartPolicy: 'Always',
-        startupProbe: { tcpSocket: { port: 15_021 } },
-      },
-      { name: 'prepare', image: 'registry.example/prepare:v1' },
-    ],
-  }),
+  () => ({ nodeSelector: { [POOL]: 'general' } }),
+  ({ volumes = [] }) => ({ volumes: [...volumes, { name: 'house', configMap: { name: 'house', optional: true } }] }),
+  main(() => ({ imagePullPolicy: 'Always' })),
+  initializing(PREPARE),
+  initializing({ ...PREPARE, name: 'migrate' }),
+  initializing({ ...PROXY, startupProbe: { ...LISTENS, failureThreshold: 10 } }),
+  initializing({ ...PROXY, readinessProbe: LISTENS, livenessProbe: LISTENS }),
   (_, matchLabels) => ({
     topologySpreadConstraints: [
       { maxSkew: 1, topologyKey: HOST, whenUnsatisfiable: 'ScheduleAnyway', labelSelector: { matchLabels } },
@@ -168,10 +179,13 @@ const OTHERS: Readonly<Record<string, readonly object[]>> = {
     { spec: { activeDeadlineSeconds: 20 } },
     { spec: { suspend: true } },
     { spec: { parallelism: 1 } },
+    { spec: { parallelism: 4 } },
+    { spec: { podFailurePolicy: { rules: [{ action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget' }] }] } } },
   ],
   CronJob: [
     { spec: { concurrencyPolicy: 'Replace' } },
     { spec: { concurrencyPolicy: 'Allow' } },
+    { spec: { jobTemplate: { metadata: { labels: { track: 'stable' } } } } },
     { spec: { successfulJobsHistoryLimit: 0 } },
     { spec: { startingDeadlineSeconds: 20 } },
     { spec: { timeZone: 'Asia/Kolkata' } },
@@ -182,6 +196,8 @@ const OTHERS: Readonly<Record<string, readonly object[]>> = {
     { spec: { publishNotReadyAddresses: true } },
     { spec: { internalTrafficPolicy: 'Local' } },
     { spec: { type: 'NodePort' } },
+    { spec: { type: 'NodePort', externalTrafficPolicy: 'Local' } },
+    { spec: { trafficDistribution: 'PreferClose' } },
     { spec: { ports: [{ name: 'http', port: 81, targetPort: 8080 }] } },
     { spec: { selector: { track: 'stable' } } },
   ],
@@ -238,4 +254,16 @@ export function settingsOf(object: KubeObject): readonly (() => KubeObject)[] {
     return { ...object, spec: { ...(object as Template).spec, template: { ...template, spec } } } as KubeObject
   })
   return [...others, ...pods]
+}
+
+/** The scenario with steps that label its nodes, if any of its pods ask for that label. */
+export function withLabelledNodes(scenario: Scenario): Scenario {
+  const { objects, workload, topology } = scenario
+  if (!JSON.stringify([objects, workload]).includes(POOL)) return scenario
+  const patch = { metadata: { labels: { [POOL]: 'general' } } }
+  const labelling = namesOf(topology).nodes.map((name, index): WorkloadStep => {
+    const atMicros = Math.min(REGISTERED_MICROS, workload[0]?.atMicros ?? 0)
+    return { id: `l${index + 1}`, atMicros, kind: 'patch', resource: 'nodes', name, patch }
+  })
+  return { ...scenario, workload: [...labelling, ...workload] }
 }

@@ -13,9 +13,14 @@ const LAGS: readonly (readonly [least: Micros, most: Micros])[] = [
   [SECOND, 5 * SECOND],
 ]
 
-const UNSYNCED = { unsynced: 'lose-unsynced' } as const
+export const UNSYNCED = { unsynced: 'lose-unsynced' } as const
 
 type Strike = Omit<DrawnFault, 'atMicros'>
+
+/** A moment right before the step, or while it is carried out. */
+export function nearStep({ atMicros }: WorkloadStep, dice: Dice): Micros {
+  return atMicros + dice.integer(...dice.pick(LAGS))
+}
 
 /** All replicas of a component that has a part in the step. The draw does not know which of them leads, or has the pod. */
 function actorsOf(step: WorkloadStep, topology: Topology, dice: Dice): readonly string[] {
@@ -47,62 +52,10 @@ function strikeOf(actor: string, dice: Dice): (process: string) => Strike {
 export function strikes({ workload, topology }: Scenario, count: number, dice: Dice): readonly DrawnFault[] {
   const steps = workload.filter((step) => !('untilThere' in step))
   return Array.from({ length: count }, () => dice.pick(steps.length > 0 ? steps : workload)).flatMap((step) => {
-    const atMicros = step.atMicros + dice.integer(...dice.pick(LAGS))
+    const atMicros = nearStep(step, dice)
     const actors = actorsOf(step, topology, dice)
     return actors.map(strikeOf(actors[0] ?? '', dice)).map((strike) => ({ ...strike, atMicros }))
   })
-}
-
-/**
- * One kind of trouble all the while that people work. A single strike seldom meets the one request or moment that matters, and this
- * meets most of them.
- */
-export function storm({ workload, topology, durationMicros }: Scenario, dice: Dice): readonly DrawnFault[] {
-  const { controllerManagers, schedulers, kubelets, nodes } = namesOf(topology)
-  const first = workload[0]?.atMicros ?? 0
-  const moments = (count: number) =>
-    dice.some(workload, count).map(({ atMicros }) => atMicros + dice.integer(...dice.pick(LAGS)))
-  const failing = (processes: readonly string[], atMicros: Micros, lasts: Micros, everyNth: number) =>
-    processes.map((process) => ({
-      kind: 'failing-requests',
-      atMicros,
-      durationMicros: lasts,
-      parameters: { process, everyNth },
-    }))
-  const restarts = (processes: readonly string[], atMicros: Micros) =>
-    processes.map((process) => ({
-      kind: 'crash-process',
-      atMicros,
-      durationMicros: SECOND / 2,
-      parameters: { process, ...UNSYNCED },
-    }))
-  const flaky = (processes: readonly string[]) => () =>
-    failing(processes, first, durationMicros - first, dice.integer(2, 5))
-  const crashes = (atMicros: Micros) =>
-    nodes.map((node) => ({
-      kind: 'container-crash',
-      atMicros,
-      durationMicros: 0,
-      parameters: { node, index: dice.integer(0, 9), exitCode: 1 },
-    }))
-  return dice.pick<() => readonly DrawnFault[]>([
-    flaky(controllerManagers),
-    flaky(controllerManagers),
-    flaky([...kubelets, ...schedulers]),
-    // A kubelet that starts while some of its lists fail knows its pods before their node, or the other way round.
-    () =>
-      moments(3).flatMap((at) => [...restarts(kubelets, at), ...failing(kubelets, at, 2 * SECOND, dice.integer(2, 4))]),
-    () => moments(2).flatMap((at) => [...restarts(kubelets, at), ...crashes(at + dice.integer(2, 6) * SECOND)]),
-    // The next leader needs 15 s, and finds what was begun and no longer wanted.
-    () => moments(2).flatMap((at) => restarts(controllerManagers, at + dice.integer(0, 4) * SECOND)),
-    () =>
-      moments(1).map((atMicros) => ({
-        kind: 'replaced-node',
-        atMicros,
-        durationMicros: dice.integer(2, 20) * SECOND,
-        parameters: { node: dice.pick(nodes), milliCpu: 4_000 },
-      })),
-  ])()
 }
 
 /** The clocks of some nodes are a few seconds wrong all the time, as on real machines. */

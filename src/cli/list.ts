@@ -32,7 +32,11 @@ export async function listCommand(io: Io, which: string | undefined, flags: List
     defects: [...registry.defects.values()].map(({ id, subsystem, title }) => [id, subsystem, title]),
     suites: [...registry.suites.values()].map(({ id, title }) => [id, title]),
     strategies: [
-      [PORTFOLIO_STRATEGY, 'ours', `${listed([...new Set(PORTFOLIO)])} in turn; the default`],
+      [
+        PORTFOLIO_STRATEGY,
+        'ours',
+        `${listed([...new Set(PORTFOLIO)])} in turn, and mostly random in broad suites; the default`,
+      ],
       ...STRATEGIES.map(({ id, title, source }) => [id, source, title]),
       ...RETIRED_STRATEGIES.map((id) => [id, 'of earlier releases', `runs ${PORTFOLIO_STRATEGY}`]),
     ],

@@ -134,6 +134,7 @@ export {
   shrinkFailure,
 } from './shrink/shrink.ts'
 export {
+  BROAD_PORTFOLIO,
   broadTurns,
   featuresOf,
   type LearningStrategy,

@@ -16,10 +16,7 @@ export function addFuzz(program: Command, act: Act): void {
       '--shard <i/n>',
       'part i of n: the parts of one seed have no trial in common; from-job/n in a pod of an Indexed Job',
     )
-    .option(
-      '--strategy <name>',
-      'portfolio (default: swarm and targeted in turn), random, swarm or targeted: see "list strategies"',
-    )
+    .option('--strategy <name>', 'portfolio (default: all in turn), random, swarm or targeted: see "list strategies"')
     .option('--resume', 'go on with the last campaign that these flags fit; nothing is run twice')
     .option('--suites <ids...>', 'default: all')
     .option('--defects <ids...>', 'historical bugs to switch on')

@@ -1,6 +1,7 @@
 /** The blocks of a portfolio campaign, one lane after the other, and the results of its strategies. */
 import {
   type Block,
+  BROAD_PORTFOLIO,
   featuresOf,
   laneTrialsOf,
   PORTFOLIO,
@@ -62,7 +63,7 @@ export class PortfolioBlocks {
 
   constructor(plan: PortfolioPlan) {
     this.#plan = plan
-    for (const strategy of PORTFOLIO)
+    for (const strategy of plan.broad.length > 0 ? [...PORTFOLIO, ...BROAD_PORTFOLIO] : PORTFOLIO)
       this.#rows.set(strategy, { strategy, lanes: 0, features: 0, failures: 0, events: 0 })
   }
 

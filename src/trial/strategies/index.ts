@@ -6,7 +6,7 @@ import { targeted } from './targeted.ts'
 
 export { featuresOf } from './features.ts'
 export { laneOf, laneTrials } from './lane.ts'
-export { broadTurns, PORTFOLIO, turnsOf } from './portfolio.ts'
+export { BROAD_PORTFOLIO, broadTurns, PORTFOLIO, turnsOf } from './portfolio.ts'
 export { type LearningStrategy, laneTrialsOf, type Strategy } from './strategy.ts'
 
 export const STRATEGIES: readonly Strategy[] = [random, swarm, targeted]

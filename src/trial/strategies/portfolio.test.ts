@@ -16,7 +16,7 @@ test('a campaign begins with six trials of each broad suite, then one of every o
   const turns = turnsOf(['a', 'wide', 'b'], ['wide'])
   const opening = Array.from({ length: 3 }, () => turns.next().value)
   expect(opening.map((turn) => `${turn?.suite} ${turn?.strategy} ${turn?.trials}`)).toEqual([
-    'wide swarm 6',
+    'wide random 6',
     'a swarm 1',
     'b swarm 1',
   ])
@@ -30,7 +30,8 @@ test('each round has a lane of every suite, and the strategies of a suite change
 test('a broad suite has a lane before every second short lane of the first round, and then before each', () => {
   const lanes = first(14, ['a', 'b', 'wide', 'c', 'd'], ['wide'])
   expect(lanes.map((lane) => lane.split(' ')[0]).join(' ')).toBe('wide a b wide c d wide a wide b wide c wide d')
-  expect(lanes).toContain('wide swarm')
+  expect(lanes).toContain('wide random')
+  expect(lanes).not.toContain('wide swarm')
   expect(lanes).toContain('wide targeted')
 })
 

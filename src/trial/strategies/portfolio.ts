@@ -12,6 +12,9 @@ import type { StrategyId } from './strategy.ts'
  */
 export const PORTFOLIO: readonly StrategyId[] = ['swarm', 'targeted', 'swarm']
 
+/** The faults of a broad suite belong together and to its steps, and swarm would take them apart. Every new scenario counts there. */
+export const BROAD_PORTFOLIO: readonly StrategyId[] = ['random', 'random', 'targeted', 'random', 'random']
+
 /** A campaign begins with so many trials of every suite: a minute is too short for a whole lane of each. The broad ones come first. */
 const OPENING_TRIALS = 1
 const BROAD_OPENING_TRIALS = 6
@@ -43,7 +46,7 @@ export function* turnsOf(suites: readonly string[], broad: readonly string[]): G
   const others = suites.filter((suite) => !broad.includes(suite))
   const drawn = (suite: string, trials: number): Turn => ({ suite, strategy: PORTFOLIO[0]!, trials })
   if (suites.length > 1) {
-    for (const suite of new Set(broad)) yield drawn(suite, BROAD_OPENING_TRIALS)
+    for (const suite of new Set(broad)) yield { suite, strategy: BROAD_PORTFOLIO[0]!, trials: BROAD_OPENING_TRIALS }
     for (const suite of others) yield drawn(suite, OPENING_TRIALS)
   }
   const strategyAt = (turn: number) => PORTFOLIO[turn % PORTFOLIO.length] as StrategyId
@@ -54,7 +57,8 @@ export function* turnsOf(suites: readonly string[], broad: readonly string[]): G
       const isShort = isMixed && round === 0
       if (isMixed && (!isShort || index % 2 === 0)) {
         const place = broadLanes % broad.length
-        yield { suite: broad[place] as string, strategy: strategyAt(place + Math.floor(broadLanes++ / broad.length)) }
+        const turn = place + Math.floor(broadLanes++ / broad.length)
+        yield { suite: broad[place] as string, strategy: BROAD_PORTFOLIO[turn % BROAD_PORTFOLIO.length] as StrategyId }
       }
       yield isShort ? drawn(suite, SHORT_TRIALS) : { suite, strategy: strategyAt(index + round) }
     }

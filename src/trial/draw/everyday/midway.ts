@@ -11,7 +11,7 @@ import { even, inOrder } from '../arbitraries.ts'
 import { Dice } from '../dice.ts'
 import { mayBecome } from './edits.ts'
 import type { EverydayOptions } from './everyday.ts'
-import { DECLARING_MOVES, MOVES, type Move, type MoveStep, pickMove, type Scene } from './moves.ts'
+import { DECLARING_MOVES, kindOf, MOVES, type Move, type MoveStep, pickMove, type Scene } from './moves.ts'
 import { NEARBY_MOVES, reconfigure } from './nearby.ts'
 
 /**
@@ -57,7 +57,7 @@ export function midwayArbitrary(topology: Topology, options: MidwayOptions): Arb
     )
     const finalOf = (object: KubeObject) => finals.get(object) ?? object
     const scene: Scene = {
-      ...{ objects, nodes: namesOf(topology).nodes, served, dice, finalOf },
+      ...{ objects, nodes: namesOf(topology).nodes, served, dice, finalOf, vary },
       ...(release === undefined ? {} : { release }),
     }
     const steps: WorkloadStep[] = []
@@ -77,7 +77,9 @@ export function midwayArbitrary(topology: Topology, options: MidwayOptions): Arb
 /** Two moves that meet. */
 function drawMeeting(scene: Scene, moves: readonly Move[]): readonly MoveStep[] {
   const { dice, objects } = scene
-  const thing = dice.pick(objects)
+  // Of two things people take the one that runs pods.
+  const things = [dice.pick(objects), dice.pick(objects)] as const
+  const thing = things.find((one) => kindOf(one)?.podSpec !== undefined) ?? things[0]
   const first = moveUpon(scene, moves, thing)
   const [least, most] = dice.pick(LAGS)
   const lag = dice.integer(least, most)

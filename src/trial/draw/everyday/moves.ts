@@ -28,6 +28,8 @@ export interface Scene {
   readonly dice: Dice
   /** The form in which an object is applied at the end. */
   readonly finalOf?: (object: KubeObject) => KubeObject
+  /** Draws another form of an object. */
+  readonly vary?: ((object: KubeObject, dice: Dice) => KubeObject) | undefined
 }
 
 export interface Move {
@@ -53,8 +55,18 @@ export function soon(dice: Dice): Micros {
   return dice.pick([20 * MILLISECOND, 200 * MILLISECOND, SECOND, 3 * SECOND, 8 * SECOND]) + dice.integer(0, SECOND)
 }
 
-function kindOf(object: KubeObject): AnyKind | undefined {
+export function kindOf(object: KubeObject): AnyKind | undefined {
   return resourceOfKind(object.apiVersion, object.kind)
+}
+
+/** True for the kinds that a finalizer protects while they are in use. A patch of the finalizers would replace it. */
+export function isProtected({ resource }: AnyKind): boolean {
+  return resource === 'persistentvolumeclaims' || resource === 'persistentvolumes'
+}
+
+/** False for the kinds whose objects take others with them when they go. */
+export function isReplaceable({ resource }: AnyKind): boolean {
+  return resource !== 'namespaces' && resource !== 'customresourcedefinitions'
 }
 
 /** One of the objects that `isMeant`, with its kind. */
@@ -80,7 +92,7 @@ function workloadFor<K extends WorkloadVerb>(scene: Scene, verb: K) {
   return { object: found.object, on: { namespace, deployment: name, ...(resource === undefined ? {} : { resource }) } }
 }
 
-function placeOf({ metadata: { name, namespace } }: KubeObject, { resource, namespaced }: AnyKind) {
+export function placeOf({ metadata: { name, namespace } }: KubeObject, { resource, namespaced }: AnyKind) {
   return { resource, name, ...(namespaced ? { namespace: namespace || 'default' } : {}) }
 }
 
@@ -203,12 +215,13 @@ const edit: Move = {
   weight: 8,
   draw(scene) {
     const { dice } = scene
-    const found = one(scene, ({ resource }) => resource !== 'namespaces' && resource !== 'customresourcedefinitions')
+    const found = one(scene, isReplaceable)
     if (found === undefined) return undefined
     const { object, kind } = found
     const drawn = drawEdit(kind, object, dice, scene.release)
     // A volume that loses its claimRef is recycled, which no later edit takes back.
     if (drawn === undefined || drawn.field.startsWith('spec.claimRef')) return undefined
+    if (drawn.field === 'metadata.finalizers' && isProtected(kind)) return undefined
     const step: MoveStep = { kind: 'patch', ...placeOf(object, kind), patch: drawn.patch }
     if (drawn.errors.length > 0) return isWrongByItself(drawn) ? [{ ...step, expect: 'refused' }] : undefined
     const isInTemplate = kind.podSpec !== undefined && drawn.field.startsWith(kind.podSpec.slice(0, -1).join('.'))
@@ -228,7 +241,7 @@ const replace: Move = {
   weight: 4,
   draw(scene) {
     const { dice } = scene
-    const found = one(scene, ({ resource }) => resource !== 'namespaces' && resource !== 'customresourcedefinitions')
+    const found = one(scene, isReplaceable)
     if (found === undefined) return undefined
     const { object, kind } = found
     const deletion: MoveStep = { kind: 'delete', ...placeOf(object, kind), propagationPolicy: dice.pick(CASCADES) }

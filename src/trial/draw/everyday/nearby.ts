@@ -1,7 +1,19 @@
 /** Further moves for `midway`: changes that stay, and moves upon the things that components have made for an object. */
-import { SECOND } from '../../../kernel/time.ts'
-import type { Resource } from '../../../objects/index.ts'
-import { CASCADES, GRACES, type Move, type MoveStep, type Scene, soon } from './moves.ts'
+import { MILLISECOND, SECOND } from '../../../kernel/time.ts'
+import { type Resource, sameValue } from '../../../objects/index.ts'
+import { mayBecome } from './edits.ts'
+import {
+  CASCADES,
+  GRACES,
+  isProtected,
+  isReplaceable,
+  kindOf,
+  type Move,
+  type MoveStep,
+  placeOf,
+  type Scene,
+  soon,
+} from './moves.ts'
 
 /** Controllers make objects of these resources, and make them again after a user has deleted one. */
 const REMADE: readonly Resource[] = ['endpoints', 'persistentvolumeclaims', 'serviceaccounts', 'replicasets', 'jobs']
@@ -18,6 +30,81 @@ export const reconfigure: Move = {
   draw({ objects: [object], finalOf }) {
     const final = object && finalOf?.(object)
     return final === undefined || final === object ? undefined : [{ kind: 'apply', object: final, expect: 'either' }]
+  },
+}
+
+/** The object gets other settings, and soon afterwards those that it is to have in the end. */
+const tryOut: Move = {
+  weight: 10,
+  draw({ objects: [object], finalOf, vary, dice, release }) {
+    const kind = object && kindOf(object)
+    if (object === undefined || kind === undefined || vary === undefined) return undefined
+    const final = finalOf?.(object) ?? object
+    const other = vary(object, dice)
+    const isReversible = mayBecome(kind, object, other, release) && mayBecome(kind, other, final, release)
+    if (!isReversible || sameValue(other, final)) return undefined
+    return [
+      { kind: 'apply', object: other, expect: 'either' },
+      { kind: 'apply', object: final, expect: 'either', afterMicros: soon(dice) },
+    ]
+  },
+}
+
+/** `kubectl replace --force`: the new object is there before a controller has looked at the end of the old one. */
+const forceReplace: Move = {
+  weight: 4,
+  draw({ objects: [object], finalOf, dice }) {
+    const kind = object && kindOf(object)
+    if (object === undefined || kind === undefined || !isReplaceable(kind)) return undefined
+    const afterMicros = dice.integer(5, 30) * MILLISECOND
+    return [
+      { kind: 'delete', ...placeOf(object, kind), propagationPolicy: 'Background' },
+      { kind: 'apply', object: dice.pick([object, finalOf?.(object) ?? object]), expect: 'either', afterMicros },
+    ]
+  },
+}
+
+/** The object is deleted while the finalizer of an outside controller holds it, so that components see it go for seconds. */
+const deleteHeld: Move = {
+  weight: 4,
+  draw({ objects: [object], dice }) {
+    const kind = object && kindOf(object)
+    if (object === undefined || kind === undefined || !isReplaceable(kind)) return undefined
+    if (isProtected(kind)) return undefined
+    const place = placeOf(object, kind)
+    return [
+      { kind: 'patch', ...place, patch: HOLD, undoAfterMicros: 3 * SECOND + soon(dice), expect: 'either' },
+      { kind: 'delete', ...place, propagationPolicy: dice.pick(CASCADES), afterMicros: SECOND / 10 },
+    ]
+  },
+}
+
+/** A pod of a StatefulSet is deleted by force while its kubelet is ending it. Its successor has the same name. */
+const rushSuccessor: Move = {
+  weight: 8,
+  draw({ objects: [object], dice }) {
+    if (object?.kind !== 'StatefulSet') return undefined
+    const { name: deployment, namespace = 'default' } = object.metadata
+    const first = {
+      kind: 'delete-pod',
+      resource: 'statefulsets',
+      namespace,
+      deployment,
+      index: dice.integer(0, 2),
+    } as const
+    const afterMicros = dice.integer(0, dice.pick([SECOND / 5, SECOND, 4 * SECOND]))
+    return [first, { ...first, gracePeriodSeconds: 0, afterMicros }]
+  },
+}
+
+/** A Job or a CronJob is suspended for a while. */
+const suspend: Move = {
+  weight: 6,
+  draw({ objects: [object], dice }) {
+    const kind = object && kindOf(object)
+    if (object === undefined || (kind?.resource !== 'jobs' && kind?.resource !== 'cronjobs')) return undefined
+    const patch = { spec: { suspend: true } }
+    return [{ kind: 'patch', ...placeOf(object, kind), patch, undoAfterMicros: soon(dice), expect: 'either' }]
   },
 }
 
@@ -86,4 +173,16 @@ const taintTwice: Move = {
   },
 }
 
-export const NEARBY_MOVES: readonly Move[] = [reconfigure, endPod, deleteMade, deleteContainer, labelNode, taintTwice]
+export const NEARBY_MOVES: readonly Move[] = [
+  reconfigure,
+  tryOut,
+  forceReplace,
+  deleteHeld,
+  rushSuccessor,
+  suspend,
+  endPod,
+  deleteMade,
+  deleteContainer,
+  labelNode,
+  taintTwice,
+]
