@@ -38,6 +38,8 @@ export const appliedObjectsExist: PropertyDefinition = {
           if (ENDED_BY_THE_CLUSTER.includes(resource) || isOwned || mayExpire(object)) continue
           // A later step may have set ttlSecondsAfterFinished.
           if (resource === 'jobs' && touched.has(resource)) continue
+          // Endpoints are deleted with the Service of their name.
+          if (resource === 'endpoints' && touched.has('services')) continue
           if (cluster.truth.get(resource, key) !== undefined) report.reached()
           else if (asked.hadTime || stored.has(`${resource}/${key}`)) missing.push(one)
         }

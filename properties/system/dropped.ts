@@ -27,6 +27,14 @@ export class DroppedKeys {
       for (const object of cluster.truth.list(step.resource) as Iterable<KubeObject>)
         if (object.metadata.deletionTimestamp !== undefined) dropped.add(subjectOf(object))
     })
+    // As upstream, a StatefulSet stops waiting for minReadySeconds once as many pods are available as it wants, whichever these are.
+    cluster.truth.onChange('statefulsets', ({ key, current }) => {
+      const { replicas = 1, minReadySeconds = 0 } = current?.spec ?? {}
+      const { availableReplicas = 0, readyReplicas = 0 } = current?.status ?? {}
+      if (minReadySeconds > 0 && availableReplicas === replicas && readyReplicas > replicas)
+        dropped.add(`statefulset ${key}`)
+      else dropped.delete(`statefulset ${key}`)
+    })
     onFact(cluster, 'sync-failed', ({ controller, key }) => {
       dropped.delete(`${DROPPED_KINDS[controller]} ${key}`)
     })
