@@ -32,7 +32,7 @@ const PROGRAMS = fc
     'registry.example/failing': { exitAfterMicros: 2 * SECOND, exitCode: 3 },
   }))
 
-/** How much goes on in a scenario. */
+/** The numbers of objects, settings and moves in a scenario. */
 interface Density {
   /** One of these is the number of groups of objects. */
   readonly groups: readonly number[]

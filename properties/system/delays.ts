@@ -17,6 +17,7 @@ import { blockedPods, pausedWithoutSets, waitingFor, withOwners } from './blocke
 /** The back-off of a work queue doubles up to this time. It begins at 5 ms, and at 1 s in these controllers. */
 const BACK_OFF_MICROS: Micros = 1_000 * SECOND
 const SLOW_QUEUES = /^(endpointslice|job)/
+const MOUNT_BACK_OFF_MICROS: Micros = 122 * SECOND
 /** A controller waits so long for a pod whose creation it was never shown. */
 const EXPECTATION_MICROS: Micros = 5 * MINUTE
 /** The finalizers that components of the cluster take away. */
@@ -31,6 +32,8 @@ export class Delays {
   readonly #waits = new Map<string, Micros>()
   /** Namespaces in which a creation failed after a quota may have been charged. The next full count corrects that. */
   readonly #overcharged = new Set<string>()
+  /** By key of the claim: when its disk was last attached. */
+  readonly #attachedAt = new Map<string, Micros>()
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
@@ -46,6 +49,11 @@ export class Delays {
     })
     onFact(cluster, 'api-request', ({ verb, code, namespace = '' }) => {
       if (verb === 'create' && (code === 409 || code >= 500)) this.#overcharged.add(namespace)
+    })
+    truth.onChange('volumeattachments', ({ previous, current }) => {
+      if (current?.status?.attached !== true || previous?.status?.attached === true) return
+      const { claimRef } = truth.get('persistentvolumes', current.spec.source.persistentVolumeName ?? '')?.spec ?? {}
+      this.#attachedAt.set(`${claimRef?.namespace}/${claimRef?.name}`, kernel.now)
     })
     const unseen = new Set<string | undefined>()
     truth.onChange('pods', ({ previous, current }) => {
@@ -98,7 +106,16 @@ export class Delays {
     )
     if (isUpToItsProgram || spec.readinessGates !== undefined || this.#lacksFiles(pod)) return true
     const claims = claimKeysOf(pod)
+    if (claims.some((key) => this.#backsOffMount(pod, key, since))) return true
     return all.some((other) => other !== pod && claimKeysOf(other).some((key) => claims.includes(key)))
+  }
+
+  /** A kubelet that has waited for a disk looks again after a back-off, which is no longer than that wait. */
+  #backsOffMount({ metadata: { creationTimestamp } }: Pod, claim: string, since: Micros): boolean {
+    const attachedAt = this.#attachedAt.get(claim)
+    if (attachedAt === undefined || creationTimestamp === undefined) return false
+    const waited = attachedAt - (parseTime(creationTimestamp) - EPOCH_UNIX_MICROS)
+    return attachedAt + Math.min(waited, MOUNT_BACK_OFF_MICROS) >= since
   }
 
   #minReadySecondsOf({ metadata }: Pod): number | undefined {

@@ -11,10 +11,13 @@ import { subjectOf } from './blocked.ts'
 /** Controllers whose queue drops a key, and the kind that the key names. */
 const DROPPED_KINDS: Readonly<Record<string, string>> = { deployment: 'deployment', endpointslice: 'service' }
 
+/** A controller that gives up sooner has no excuse. */
 const RETRIES = 15
 
 export class DroppedKeys {
   readonly #dropped = new Set<string>()
+  /** StatefulSets whose controller has stopped waiting. A later change ends that, unlike the garbage collector's loss. */
+  readonly #content = new Set<string>()
 
   constructor(cluster: Cluster) {
     const dropped = this.#dropped
@@ -32,8 +35,8 @@ export class DroppedKeys {
       const { replicas = 1, minReadySeconds = 0 } = current?.spec ?? {}
       const { availableReplicas = 0, readyReplicas = 0 } = current?.status ?? {}
       if (minReadySeconds > 0 && availableReplicas === replicas && readyReplicas > replicas)
-        dropped.add(`statefulset ${key}`)
-      else dropped.delete(`statefulset ${key}`)
+        this.#content.add(`statefulset ${key}`)
+      else this.#content.delete(`statefulset ${key}`)
     })
     onFact(cluster, 'sync-failed', ({ controller, key }) => {
       dropped.delete(`${DROPPED_KINDS[controller]} ${key}`)
@@ -47,11 +50,11 @@ export class DroppedKeys {
   }
 
   get isEmpty(): boolean {
-    return this.#dropped.size === 0
+    return this.#dropped.size === 0 && this.#content.size === 0
   }
 
   /** `subject`: kind and key, such as `deployment default/web`. */
   has(subject: string): boolean {
-    return this.#dropped.has(subject)
+    return this.#dropped.has(subject) || this.#content.has(subject)
   }
 }

@@ -14,9 +14,9 @@ import { DroppedKeys } from './dropped.ts'
 
 /** These resources record the course of a run, so they are not compared. */
 const HISTORIES: readonly string[] = ['events', 'leases', 'controllerrevisions']
-/** Members that hold names, times, places and counts of changes, which differ between any two runs. */
+/** Members that hold names, times, places and counts of changes, which differ between any two runs. A quota may count too much until its next full count. */
 const INCIDENTAL =
-  /^(uid|resourceVersion|generation|observedGeneration|managedFields|message|nodeName|zone|hints|images|volumesAttached|volumesInUse|collisionCount|containerID|ip|addresses|nodePort|healthCheckNodePort|matchFields)$|(Time|Timestamp|At|IPs?)$|revision(-history)?$|selected-node$|template[-.]generation$|change-trigger-time$|(desired|max)-replicas$/
+  /^(uid|resourceVersion|generation|observedGeneration|managedFields|message|nodeName|zone|hints|images|volumesAttached|volumesInUse|collisionCount|containerID|ip|addresses|nodePort|healthCheckNodePort|matchFields|used)$|(Time|Timestamp|At|IPs?)$|revision(-history)?$|selected-node$|template[-.]generation$|change-trigger-time$|(desired|max)-replicas$/
 const UID = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g
 /** The random end of a generated name. */
 const GENERATED = /-[bcdfghjklmnpqrstvwxz2456789]{5}(?=$|-data$)/

@@ -155,8 +155,9 @@ export class Calls implements TimerTarget {
     if (write) this.#writesInFlight--
     else if (!watch) this.#readsInFlight--
     invariant(this.#writesInFlight >= 0 && this.#readsInFlight >= 0, 'apiserver: every call is counted once')
-    if (call.client !== NOBODY && (write || response.code >= 400))
-      this.#noteHandled(call.user, request, { ...result, code: response.code }, out)
+    // The fact of a write that failed afterwards has the revision that was stored.
+    const noted = response === result ? result : { ...result, code: response.code }
+    if (call.client !== NOBODY && (write || response.code >= 400)) this.#noteHandled(call.user, request, noted, out)
     const { ticket } = call
     if (call.isWanted && !(watch && response.code === 200)) {
       const { schema, priority } = ticket ?? {}

@@ -11,6 +11,7 @@ import {
   type ApiRequest,
   type ApiResponse,
   findCondition,
+  isPodActive,
   type Pod,
   type PodDisruptionBudget,
   timestamp,
@@ -127,13 +128,13 @@ export class Preemptor implements ReplyReceiver {
     }
   }
 
-  /** True while a victim of the pod is not being deleted yet: the pod would look for other victims. */
+  /** True while a victim of the pod has neither ended nor is being deleted: the pod would look for other victims. */
   isBusyFor(id: string): boolean {
     const victims = this.#victims.get(id)
     if (victims === undefined) return false
     const left = victims.some((victim) => {
       const pod = this.#sources.pod(victim.key)
-      return pod !== undefined && podId(pod) === victim.id && pod.metadata.deletionTimestamp === undefined
+      return pod !== undefined && podId(pod) === victim.id && isPodActive(pod)
     })
     if (!left) this.#victims.delete(id)
     return left

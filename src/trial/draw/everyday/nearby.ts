@@ -69,8 +69,7 @@ const deleteHeld: Move = {
   weight: 4,
   draw({ objects: [object], dice }) {
     const kind = object && kindOf(object)
-    if (object === undefined || kind === undefined || !isReplaceable(kind)) return undefined
-    if (isProtected(kind)) return undefined
+    if (object === undefined || kind === undefined || !isReplaceable(kind) || isProtected(kind)) return undefined
     const place = placeOf(object, kind)
     return [
       { kind: 'patch', ...place, patch: HOLD, undoAfterMicros: 3 * SECOND + soon(dice), expect: 'either' },
