@@ -31,8 +31,8 @@ interface Opened {
   readonly page: Page
   /** Errors that the browser logged. */
   readonly complaints: string[]
-  /** Lengths in milliseconds of tasks that took over 50. */
-  longTasks(): Promise<readonly number[]>
+  /** Milliseconds of processor time that the page has used since the last call. Other tests on the machine do not add to it. */
+  spent(): Promise<number>
 }
 
 async function open(file: string, options: { readonly width?: number; readonly dark?: boolean } = {}): Promise<Opened> {
@@ -45,16 +45,20 @@ async function open(file: string, options: { readonly width?: number; readonly d
   page.on('request', (request) => {
     if (!/^(file|blob|data):/.test(request.url())) complaints.push(`asks for ${request.url()}`)
   })
-  await page.addInitScript(`
-    window.longTasks = []
-    new PerformanceObserver((list) => {
-      for (const { duration } of list.getEntries()) window.longTasks.push(duration)
-    }).observe({ type: 'longtask', buffered: true })
-  `)
+  const session = await page.context().newCDPSession(page)
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' })
+  let before = 0
+  const spent = async () => {
+    const { metrics } = await session.send('Performance.getMetrics')
+    const millis = 1_000 * (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN)
+    const since = millis - before
+    before = millis
+    return since
+  }
   await page.goto(pathToFileURL(join(place.path, file)).href)
   await page.locator('.story').first().scrollIntoViewIfNeeded()
   await page.waitForSelector('[data-ready]')
-  return { page, complaints, longTasks: () => page.evaluate('window.longTasks.splice(0)') }
+  return { page, complaints, spent }
 }
 
 async function seatrial(...argv: string[]) {
@@ -171,24 +175,28 @@ function largeScenario(): Scenario {
   }
 }
 
-inBrowser('a page of 100,000 events opens within a second and stays quick under the hand', async () => {
+inBrowser('a page of 100,000 events takes little processor time to open, to zoom and to move', async () => {
   writeFileSync(join(place.path, 'large.json'), printScenario(largeScenario()))
   const { status, err } = await seatrial('replay', 'large.json', '--html', 'large.html')
   expect(status, err).toBe(1)
   const bytes = readFileSync(join(place.path, 'large.html')).length
   expect(bytes).toBeLessThan(10_000_000)
-  const { page, longTasks } = await open('large.html')
-  const opened = (await page.evaluate('performance.now()')) as number
-  await longTasks()
+  const { page, spent } = await open('large.html')
+  const opened = await spent()
+  const turns: number[] = []
+  const turn = async (across: number, down: number) => {
+    await page.mouse.wheel(across, down)
+    await page.evaluate('new Promise((drawn) => requestAnimationFrame(() => setTimeout(drawn)))')
+    turns.push(await spent())
+  }
   const box = await page.locator('.rows-canvas').first().boundingBox()
   await page.mouse.move((box?.x ?? 0) + 700, (box?.y ?? 0) + 60)
   await page.keyboard.down('Control')
-  for (let turn = 0; turn < 30; turn++) await page.mouse.wheel(0, turn < 15 ? 200 : -200)
+  await spent()
+  for (let count = 0; count < 30; count++) await turn(0, count < 15 ? 200 : -200)
   await page.keyboard.up('Control')
-  for (let turn = 0; turn < 15; turn++) await page.mouse.wheel(60, 0)
-  const tasks = await longTasks()
-  // A quiet machine has no task over 50 ms here and opens the page in half a second; tests share theirs with others.
-  expect(Math.max(0, ...tasks)).toBeLessThan(300)
+  for (let count = 0; count < 15; count++) await turn(60, 0)
+  expect(Math.max(...turns)).toBeLessThan(300)
   expect(opened).toBeLessThan(5_000)
   await page.close()
 })
