@@ -238,10 +238,11 @@ export class Kubelet implements Machine, RuntimeListener, Handler<Pod> {
     return worker
   }
 
-  /** The pods that take up room: every one that has not stopped for good. */
+  /** The pods that take up room: those that have not stopped for good. One deleted by force counts no longer (kubernetes#104824). */
   #activePods({ metadata }: Pod): Pod[] {
-    const others = [...this.#workers.values()].filter(({ uid, report }) => uid !== metadata.uid && !report.hasStopped)
-    return others.map(({ pod }) => pod)
+    return [...this.#workers.values()]
+      .filter(({ uid, report }) => uid !== metadata.uid && !report.hasStopped && !report.isGone)
+      .map(({ pod }) => pod)
   }
 
   onTerminated(worker: PodWorker, out: Out): void {

@@ -241,6 +241,20 @@ test('an admission failure: Failed with the reason, nothing started, nothing els
   expect(stage.kubelet.workers().size).toBe(1)
 })
 
+test.each([
+  ['keeps its room while it stops', undefined, 'Failed'],
+  ['by force gives up its room at once', 0, 'Running'],
+])('a pod that is deleted %s', (_, grace, phase) => {
+  const stage = new Stage({ apps: { app: { onTerm: 'ignore' } } }).run(1)
+  const big = { containers: [container('app', { resources: { requests: { cpu: '3' } } })] }
+  stage.createPod('one', big)
+  stage.run(8)
+  stage.deletePod('one', grace)
+  stage.createPod('two', big)
+  stage.run(8)
+  expect(stage.pod('two')?.status?.phase).toBe(phase)
+})
+
 test('a deadline ends a running pod: Failed, DeadlineExceeded, only once stopped', () => {
   const stage = new Stage({ apps: { app: { onTerm: 'ignore' } } }).run(1)
   stage.createPod('web', { activeDeadlineSeconds: 10, terminationGracePeriodSeconds: 5 })
