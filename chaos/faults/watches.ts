@@ -5,6 +5,7 @@
  */
 import fc, { type Arbitrary } from 'fast-check'
 import type { Cluster, Topology, WorkloadStep } from '../../src/cluster/index.ts'
+import { stallableIn, watchedBy } from '../../src/cluster/watched.ts'
 import type { Micros } from '../../src/kernel/index.ts'
 import type { KubeObject, Resource } from '../../src/objects/index.ts'
 import type { FaultKind, FaultStep, Surroundings } from '../../src/trial/scenario/registry.ts'
@@ -13,46 +14,6 @@ import { amount, processNames, rounded, text, wrongAmount, wrongName } from '../
 import { disturbing, lasting, onceAwake, seconds } from './define.ts'
 import { hold } from './hold.ts'
 import { holdLag } from './slow-consumer.ts'
-
-/** The resources that each kind of process watches and these faults disturb. */
-const WATCHED: Readonly<Record<string, readonly Resource[]>> = {
-  'controller-manager': ['pods', 'nodes', 'replicasets', 'deployments', 'services', 'endpointslices', 'leases'],
-  scheduler: ['pods', 'nodes'],
-  'kube-proxy': ['services', 'endpointslices'],
-  kubelet: ['pods'],
-}
-
-const CLAIMS: readonly Resource[] = ['persistentvolumeclaims', 'persistentvolumes']
-/** Processes that watch claims and volumes as well, where these are served. */
-const CLAIM_WATCHERS: readonly string[] = ['controller-manager', 'scheduler']
-
-/** Workloads that the controller manager watches as well, where they are served. */
-const WORKLOADS: readonly Resource[] = ['daemonsets', 'replicationcontrollers', 'controllerrevisions']
-
-/** The controller manager watches these too, where they are served. A scenario may name them, and these faults draw none of them. */
-const FURTHER: readonly Resource[] = [
-  'statefulsets',
-  'jobs',
-  'cronjobs',
-  'poddisruptionbudgets',
-  'resourcequotas',
-  'volumeattachments',
-]
-
-/** The resources whose watch can be held back in the process. */
-function stallableIn(process: string, topology: Topology): readonly Resource[] {
-  const further = process.startsWith('controller-manager-') ? FURTHER : []
-  return [...watchedBy(process, topology), ...further.filter((resource) => topology.kinds?.includes(resource))]
-}
-
-function watchedBy(process: string, { kinds = [] }: Topology): readonly Resource[] {
-  const kind = process.slice(0, process.lastIndexOf('-'))
-  return [
-    ...(WATCHED[kind] ?? []),
-    ...(kind === 'controller-manager' ? WORKLOADS.filter((resource) => kinds.includes(resource)) : []),
-    ...(kinds.includes('persistentvolumeclaims') && CLAIM_WATCHERS.includes(kind) ? CLAIMS : []),
-  ]
-}
 
 function watching(topology: Topology): readonly string[] {
   return processNames(topology).filter((name) => watchedBy(name, topology).length > 0)

@@ -5,6 +5,7 @@
 
 import fc from 'fast-check'
 import { namesOf } from '../../src/cluster/index.ts'
+import { stallableIn } from '../../src/cluster/watched.ts'
 import type { Micros } from '../../src/kernel/index.ts'
 import { Dice, type Scenario } from '../../src/trial/index.ts'
 import { withKinds } from '../../src/trial/scenario/kinds.ts'
@@ -66,24 +67,9 @@ const overtaken: Trouble = (processes, scenario, dice) => {
   return during(throughout(scenario), 'slow-requests', each('process', processes, slow))
 }
 
-const CLAIMS = ['persistentvolumeclaims', 'persistentvolumes']
-const WORKLOADS = ['daemonsets', 'replicationcontrollers', 'controllerrevisions']
-const FURTHER = ['statefulsets', 'jobs', 'cronjobs', 'poddisruptionbudgets', 'resourcequotas', 'volumeattachments']
-
-/** The resources of the scenario whose watch `stalled-watch` can hold back in the process. */
-function watchedBy(process: string, { topology: { kinds = [] } }: Scenario): readonly string[] {
-  if (process.startsWith('kube-proxy')) return ['services', 'endpointslices']
-  if (process.startsWith('kubelet')) return ['pods']
-  const claims = kinds.includes('persistentvolumeclaims') ? CLAIMS : []
-  if (process.startsWith('scheduler')) return ['pods', 'nodes', ...claims]
-  const served = (resources: readonly string[]) => resources.filter((resource) => kinds.includes(resource))
-  const always = ['pods', 'nodes', 'replicasets', 'deployments', 'services', 'endpointslices', 'leases']
-  return [...always, ...served(WORKLOADS), ...claims, ...served(FURTHER)]
-}
-
 /** One cache is behind the others again and again. */
 const lopsided: Trouble = (processes, scenario, dice) => {
-  const watched = watchedBy(processes[0] ?? '', scenario)
+  const watched = stallableIn(processes[0] ?? '', scenario.topology)
   const resource = watched.includes('pods') && dice.chance(1, 3) ? 'pods' : dice.pick(watched)
   return during(beside(scenario, 5, 6, dice), 'stalled-watch', each('process', processes, { resource }))
 }
