@@ -46,8 +46,11 @@ const FAULT = 'fault '
 /** A property that hangs would hang in every trial: after so many the campaign ends. */
 const HANGS_MAXIMUM = 3
 
-/** Runs blocks until there are no more of them. Several blocks are under way at once; delivery is in order all the same. */
-export async function driveBlocks(given: Drive, blocks: Iterator<Block>): Promise<void> {
+/**
+ * Runs blocks until there are no more of them. Several blocks are under way at once; delivery is in order all the same. A promise in place
+ * of a block is waited for.
+ */
+export async function driveBlocks(given: Drive, blocks: Iterator<Block | Promise<void>>): Promise<void> {
   let hangs = 0
   const drive: Drive = {
     ...given,
@@ -71,6 +74,10 @@ export async function driveBlocks(given: Drive, blocks: Iterator<Block>): Promis
       if (drive.isStopped()) return
       const next = blocks.next()
       if (next.done === true) return
+      if (next.value instanceof Promise) {
+        await next.value
+        continue
+      }
       const slot = { block: next.value, buffer: [] as Delivered[], done: false }
       waiting.push(slot)
       await driveBlock(drive, next.value, (delivered) => {

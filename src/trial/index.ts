@@ -145,4 +145,6 @@ export {
   RETIRED_STRATEGIES,
   STRATEGIES,
   turnsOf,
+  type Yield,
+  Yields,
 } from './strategies/index.ts'

@@ -10,6 +10,8 @@ import {
   seedAt,
   strategyOf,
   turnsOf,
+  type Yield,
+  Yields,
 } from '../../trial/index.ts'
 import type { Delivered } from '../drive.ts'
 import { failureOf } from './keeper.ts'
@@ -41,6 +43,8 @@ export interface PortfolioPlan {
 interface LaneBlock extends Block {
   readonly strategy: string
   readonly lane: string
+  /** Its place among all lanes of the campaign. */
+  readonly number: number
   /** False for a lane that the limit of trials cuts short. */
   readonly isWhole: boolean
 }
@@ -53,6 +57,12 @@ export interface StrategyRow {
   readonly events: number
 }
 
+/**
+ * The choice of a lane depends only on lanes that are at least so far before it. Those between may be under way, so the order is the same
+ * with any number of workers.
+ */
+const LANES_AHEAD = 64
+
 export class PortfolioBlocks {
   readonly #plan: PortfolioPlan
   readonly #rows = new Map<string, StrategyRow>()
@@ -60,6 +70,9 @@ export class PortfolioBlocks {
   readonly #failures = new Set<string>()
   /** Of the lane that is being delivered. */
   #now = nothing()
+  /** By their numbers: the finished lanes that no choice has used yet. */
+  readonly #finished = new Map<number, Yield>()
+  readonly #waiting: (() => void)[] = []
 
   constructor(plan: PortfolioPlan) {
     this.#plan = plan
@@ -67,13 +80,17 @@ export class PortfolioBlocks {
       this.#rows.set(strategy, { strategy, lanes: 0, features: 0, failures: 0, events: 0 })
   }
 
-  /** The lanes that have not been run, in order. */
-  *blocks(): Generator<LaneBlock, void> {
+  /** The lanes that have not been run, in order. A promise says that the next one is not known before it has settled. */
+  *blocks(): Generator<LaneBlock | Promise<void>, void> {
     const { suites, broad, defects, seed, shard, seedTrials, most, past } = this.#plan
     const places = new Map<string, number>()
+    const yields = new Yields()
     let left = most
-    for (const { suite, strategy, trials } of turnsOf(suites, broad)) {
+    let lanes = 0
+    for (const { suite, strategy, trials, isOptional } of turnsOf(suites, broad)) {
       if (left <= 0) return
+      if (isOptional === true && yields.sitsOut(suite)) continue
+      const number = lanes++
       const key = `${suite}~${strategy}`
       const length = trials ?? laneTrialsOf(strategyOf(strategy))
       const place = places.get(key) ?? 0
@@ -85,11 +102,23 @@ export class PortfolioBlocks {
       const lane = `${key}:${own}:${from}`
       const known = past.get(lane)
       if (known === undefined)
-        yield { suite, defects, strategy, seed: own, from, count, lane, isWhole: count === length }
+        yield { suite, defects, strategy, seed: own, from, count, lane, number, isWhole: count === length }
       else {
         for (const feature of known.features) this.#features.add(feature)
         for (const failure of known.failures) this.#failures.add(failure)
-        this.#enter(strategy, known)
+        this.#enter({ suite, strategy, number }, known)
+      }
+      if (number >= LANES_AHEAD && left > 0) yields.add(yield* this.#yieldOf(number - LANES_AHEAD))
+    }
+  }
+
+  *#yieldOf(number: number): Generator<Promise<void>, Yield> {
+    for (;;) {
+      const found = this.#finished.get(number)
+      if (found === undefined) yield new Promise((resolve) => this.#waiting.push(resolve))
+      else {
+        this.#finished.delete(number)
+        return found
       }
     }
   }
@@ -115,9 +144,10 @@ export class PortfolioBlocks {
   onBlock(block: Block): void {
     const { trials, ...found } = this.#now
     this.#now = nothing()
+    for (const wake of this.#waiting.splice(0)) wake()
     if (trials < block.count && this.#plan.isStopped()) return
-    const { strategy, lane, isWhole } = block as LaneBlock
-    this.#enter(strategy, found)
+    const { lane, isWhole } = block as LaneBlock
+    this.#enter(block as LaneBlock, found)
     // A lane that was cut short is not recorded, so a resumed campaign can run it in full.
     if (isWhole) this.#plan.onLane({ lane, ...found })
   }
@@ -127,7 +157,11 @@ export class PortfolioBlocks {
     return [...this.#rows.values()]
   }
 
-  #enter(strategy: string, { events, features, failures }: Omit<LaneRecord, 'lane'>): void {
+  #enter(
+    { suite, strategy, number }: Pick<LaneBlock, 'suite' | 'strategy' | 'number'>,
+    { events, features, failures }: Omit<LaneRecord, 'lane'>,
+  ): void {
+    this.#finished.set(number, { suite, events, features: features.length, failures: failures.length })
     const row = this.#rows.get(strategy) as StrategyRow
     this.#rows.set(strategy, {
       strategy,

@@ -8,6 +8,7 @@ export { featuresOf } from './features.ts'
 export { laneOf, laneTrials } from './lane.ts'
 export { BROAD_PORTFOLIO, broadTurns, PORTFOLIO, turnsOf } from './portfolio.ts'
 export { type LearningStrategy, laneTrialsOf, type Strategy } from './strategy.ts'
+export { type Yield, Yields } from './yields.ts'
 
 export const STRATEGIES: readonly Strategy[] = [random, swarm, targeted]
 

@@ -1,7 +1,4 @@
-/**
- * Suites and strategies take turns in a campaign, a lane each. An order that favours what has found most so far is not worth its
- * weight: with seven bugs in ten suites it found the same number of kinds of failure in as many trials, and 1 to 3 % more states.
- */
+/** Suites and strategies take turns in a campaign, a lane each. `yields.ts` says which turns are left out. */
 import type { Suite } from '../scenario/registry.ts'
 import type { StrategyId } from './strategy.ts'
 
@@ -27,6 +24,8 @@ export interface Turn {
   readonly strategy: StrategyId
   /** Default: as many as lanes of the strategy have. */
   readonly trials?: number
+  /** The suite may sit this turn out, if it has found little. Default: false. */
+  readonly isOptional?: boolean
 }
 
 /** The ids of the broad suites in the order of their turns. A suite with several turns has them between those of the others. */
@@ -60,6 +59,6 @@ export function* turnsOf(suites: readonly string[], broad: readonly string[]): G
         const turn = place + Math.floor(broadLanes++ / broad.length)
         yield { suite: broad[place] as string, strategy: BROAD_PORTFOLIO[turn % BROAD_PORTFOLIO.length] as StrategyId }
       }
-      yield isShort ? drawn(suite, SHORT_TRIALS) : { suite, strategy: strategyAt(index + round) }
+      yield isShort ? drawn(suite, SHORT_TRIALS) : { suite, strategy: strategyAt(index + round), isOptional: round > 0 }
     }
 }
