@@ -10,9 +10,10 @@ export class JobMemory {
   readonly #released = new Map<string, Set<string>>()
   readonly #backoffs = new Map<string, BackoffRecord>()
 
-  /** Pods of the Job, by uid, whose finalizer was removed and whose change has not come yet. */
+  /** Pods of the Job, by uid, whose finalizer was removed and whose change has not come yet. A copy: it has to fit the pods that a sync has read. */
   released(key: string): ReadonlySet<string> {
-    return this.#released.get(key) ?? NOBODY
+    const uids = this.#released.get(key)
+    return uids === undefined ? NOBODY : new Set(uids)
   }
 
   expectReleases(key: string, uids: readonly string[]): void {
