@@ -36,6 +36,7 @@ export interface Editor {
 
 const NOT_FOUND = 404
 const INVALID = 422
+const TURN_MICROS: Micros = 20_000
 
 /** A merge patch that takes a change back. */
 type Undo = { readonly metadata?: { readonly finalizers?: readonly string[] | null } }
@@ -44,6 +45,8 @@ export class Edits {
   readonly #editor: Editor
   /** By place of the object: for each change that is still to be taken back, the patch that does it, oldest first. */
   readonly #pending = new Map<string, object[]>()
+  /** The places of the objects upon which such a change is being made or taken back. */
+  readonly #busy = new Set<string>()
 
   constructor(editor: Editor) {
     this.#editor = editor
@@ -56,21 +59,30 @@ export class Edits {
     const { undoAfterMicros, patch, subresource } = step
     const on = subresource === undefined ? place : { ...place, subresource }
     if (undoAfterMicros === undefined) return (yield* insist({ verb: 'patch', ...on, patch })).code
-    const before = yield* insist({ verb: 'get', ...place })
-    if (before.code !== 200) return before.code
     const key = `${place.resource}/${place.namespace ?? ''}/${place.name}`
+    yield* this.#takeTurn(key)
+    const before = yield* insist({ verb: 'get', ...place })
+    const { code, body } = before.code === 200 ? yield* insist({ verb: 'patch', ...on, patch }) : before
+    this.#busy.delete(key)
+    if (code < 200 || code >= 300) return code
     const pending = this.#pending.get(key) ?? []
     this.#pending.set(key, pending)
-    const { code, body } = yield* insist({ verb: 'patch', ...on, patch })
-    if (code < 200 || code >= 300) return code
     // A change on top of another that is not there to stay goes back to what was before both.
     const own = undoOf(before.body, body, patch)
     const undo = pending.reduceRight<object>((later, earlier) => preferring(earlier, later), own)
     pending.push(undo)
     yield* this.#wait(undoAfterMicros)
+    yield* this.#takeTurn(key)
     yield* this.#takeBack(on, undo)
     pending.splice(pending.indexOf(undo), 1)
+    this.#busy.delete(key)
     return code
+  }
+
+  /** A change that read the object while another came or went would take that one for the state to go back to. */
+  *#takeTurn(key: string): Script {
+    while (this.#busy.has(key)) yield* sleep(TURN_MICROS)
+    this.#busy.add(key)
   }
 
   *#takeBack(on: Place, undo: Undo): Script {
