@@ -39,8 +39,8 @@ test('the fields of a template are those of a Pod, and a patch has its fields on
 
 test('a field that the components ignore breaks its claim, and one that the scenario does not need breaks none', () => {
   const registry = standardRegistry()
-  expect(claimOn('PodDisruptionBudget spec.maxUnavailable', [scenario], 1, registry)).toMatch(
+  expect(claimOn('PodDisruptionBudget spec.maxUnavailable', [scenario], 1, registry).claim).toMatch(
     /statuses-are-true|work-goes-on/,
   )
-  expect(claimOn('Deployment spec.paused', [scenario], 1, registry)).toBeUndefined()
+  expect(claimOn('Deployment spec.paused', [scenario], 1, registry)).toEqual({ hasEffect: false })
 })

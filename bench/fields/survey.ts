@@ -2,7 +2,7 @@
 import { ignoring } from '../../properties/ignoring.ts'
 import { type AnyKind, type KubeObject, resourceOfKind } from '../../src/objects/index.ts'
 import { supportedValues } from '../../src/trial/draw/everyday/edits.ts'
-import { type Registry, runScenario, type Scenario } from '../../src/trial/index.ts'
+import { type Registry, runScenario, type Scenario, type TrialResult } from '../../src/trial/index.ts'
 import { type FieldName, fieldsOf, KINDS } from './modelled.ts'
 
 /** The use of one field in the scenarios. */
@@ -39,32 +39,54 @@ export function survey(scenarios: Iterable<Scenario>): ReadonlyMap<FieldName, Us
   return uses
 }
 
-/** Scenarios of as many different suites as there are, the short ones first. */
-function chosen(scenarios: readonly Scenario[], most: number): readonly Scenario[] {
+/** The number of steps that name an object with the field, and the values that these objects give it. */
+function bearingOn(field: FieldName, scenario: Scenario): { readonly steps: number; readonly values: string } {
+  const found = [...partsOf(scenario)].flatMap(([kind, object, isWhole]) =>
+    kind === undefined || !isWhole
+      ? []
+      : fieldsOf(kind, object).flatMap(({ name, value }) => (name === field ? [{ object, value }] : [])),
+  )
+  const names = found.map(({ object }) => JSON.stringify(object.metadata.name))
+  const steps = scenario.workload.filter((step) => names.some((name) => JSON.stringify(step).includes(name))).length
+  return { steps, values: JSON.stringify(found[0]?.value) }
+}
+
+/** Scenarios of as many different suites and values as there are. Those in which most is done to objects with the field come first. */
+function chosen(field: FieldName, scenarios: readonly Scenario[], most: number): readonly Scenario[] {
   const seen = new Map<string, number>()
-  const ranked = scenarios
-    .toSorted((left, right) => left.durationMicros - right.durationMicros)
-    .map((scenario) => {
-      const rank = seen.get(scenario.name) ?? 0
-      seen.set(scenario.name, rank + 1)
-      return { scenario, rank }
-    })
-  return ranked
+  const rankIn = (group: string) => {
+    const rank = seen.get(group) ?? 0
+    seen.set(group, rank + 1)
+    return rank
+  }
+  return scenarios
+    .map((scenario) => ({ scenario, ...bearingOn(field, scenario) }))
+    .toSorted((left, right) => right.steps - left.steps)
+    .map(({ scenario, values }) => ({ scenario, rank: rankIn(`${scenario.name} ${values}`) }))
     .toSorted((left, right) => left.rank - right.rank)
     .slice(0, most)
     .map(({ scenario }) => scenario)
 }
 
-/**
- * The first property that fails in one of the scenarios while the components ignore the field, and holds while they read it. `error`: a
- * component cannot run without the field.
- */
-export function claimOn(
-  field: FieldName,
-  scenarios: readonly Scenario[],
-  most: number,
-  registry: Registry,
-): string | undefined {
+/** What follows when the components ignore a field. */
+export interface Ignored {
+  /** The first property that fails, and holds while they read the field. `error`: a component cannot run without the field. */
+  readonly claim?: string
+  /** False if each scenario ran event by event as it does otherwise. */
+  readonly hasEffect: boolean
+}
+
+/** Many fields share their scenarios. */
+const plainRuns = new WeakMap<Scenario, TrialResult>()
+
+function plainRun(scenario: Scenario, registry: Registry): TrialResult {
+  const result = plainRuns.get(scenario) ?? runScenario(scenario, registry)
+  plainRuns.set(scenario, result)
+  return result
+}
+
+/** Runs up to `most` of the scenarios while the components ignore the field. */
+export function claimOn(field: FieldName, scenarios: readonly Scenario[], most: number, registry: Registry): Ignored {
   const [kind = '', path = ''] = field.split(' ')
   const id = `ignores-${registry.defects.size}`
   registry.defect({
@@ -76,10 +98,13 @@ export function claimOn(
     suite: 'midway',
     caughtBy: [],
   })
-  for (const scenario of chosen(scenarios, most)) {
-    const { verdict, violation } = runScenario({ ...scenario, defects: [id] }, registry)
-    if (verdict === 'passed' || verdict === 'vacuous') continue
-    if (runScenario(scenario, registry).verdict !== verdict) return violation?.property ?? verdict
+  let hasEffect = false
+  for (const scenario of chosen(field, scenarios, most)) {
+    const { verdict, violation, traceHash } = runScenario({ ...scenario, defects: [id] }, registry)
+    const isSound = verdict === 'passed' || verdict === 'vacuous'
+    if (isSound) hasEffect ||= plainRun(scenario, registry).traceHash !== traceHash
+    else if (plainRun(scenario, registry).verdict !== verdict)
+      return { claim: violation?.property ?? verdict, hasEffect: true }
   }
-  return undefined
+  return { hasEffect }
 }
