@@ -8,11 +8,14 @@ import { neverBackInTime } from './api/informers.ts'
 import { informersKeepUp } from './api/keeping-up.ts'
 import { metadataIsKept } from './api/metadata.ts'
 import { noFalseConflict, noLostUpdate } from './api/updates.ts'
+import { autoscalerKeepsItsPace } from './controllers/autoscaler-pace.ts'
+import { autoscalerFollowsItsMetric } from './controllers/autoscaler-size.ts'
 import { autoscalerRests, autoscalerWaitsForMetrics, autoscalerWithinBounds } from './controllers/autoscalers.ts'
 import { availableIsProven, oldSetsGo } from './controllers/availability.ts'
 import { budgetHolds } from './controllers/budgets.ts'
 import { cascadesFollowTheirPolicy } from './controllers/cascades.ts'
 import { ownedIsNotCollected } from './controllers/collected.ts'
+import { cronJobsFollowTheirSettings } from './controllers/cronjob-settings.ts'
 import { forbidRunsAlone, runsAsScheduled } from './controllers/cronjobs.ts'
 import { definitionsGoLast } from './controllers/custom-kinds.ts'
 import { daemonBackoff } from './controllers/daemon-backoff.ts'
@@ -21,10 +24,12 @@ import { dependentsGo } from './controllers/dependents.ts'
 import { expectationsAreMet } from './controllers/expectations.ts'
 import { finishedJobsExpire } from './controllers/expired-jobs.ts'
 import { jobsKeepTheirLimits } from './controllers/job-limits.ts'
+import { jobsFollowTheirPolicies } from './controllers/job-policies.ts'
 import { jobCountsOnce, jobNeverTooManyPods } from './controllers/jobs.ts'
 import { healthyPodsStay } from './controllers/needless.ts'
 import { noMassEviction, silentNodesPodsNotReady } from './controllers/nodes.ts'
 import { pausedStandsStill } from './controllers/paused.ts'
+import { stalledRolloutsAreReported } from './controllers/progress.ts'
 import { quotaHolds } from './controllers/quotas.ts'
 import { recreateRunsOneVersion } from './controllers/recreate.ts'
 import { neverTooManyPods } from './controllers/replicas.ts'
@@ -33,6 +38,7 @@ import { brokenPodStays, brokenPodsAreReplaced } from './controllers/stateful-br
 import { onePodAnIdentity } from './controllers/stateful-identity.ts'
 import { setUnavailability, startsAndStopsInOrder } from './controllers/stateful-order.ts'
 import { partitionIsKept } from './controllers/stateful-partition.ts'
+import { statefulSetsFollowTheirSettings } from './controllers/stateful-settings.ts'
 import { podsLeaveTaintedNodes } from './controllers/tainted-nodes.ts'
 import { templatesAreFollowed } from './controllers/templates.ts'
 import { membersAgree } from './etcd/agreement.ts'
@@ -69,6 +75,7 @@ import { oneEndpointIsEnough } from './network/one-endpoint.ts'
 import { openConnectionsAreKept } from './network/open-connections.ts'
 import { policiesHold } from './network/policies.ts'
 import { proxyModesAgree, proxyRulesFollowTheApi } from './network/proxy-rules.ts'
+import { unreadyPodsArePublished } from './network/published.ts'
 import { everyEndpointServes, steadyServiceAnswers } from './network/steady-services.ts'
 import { clientsStick } from './network/sticky-clients.ts'
 import { noPacketToUnreadyPod } from './network/unready-pods.ts'
@@ -89,6 +96,7 @@ import { statusesAreTrue } from './statuses/statuses-are-true.ts'
 import { boundInPairs, claimedVolumesKept } from './storage/bindings.ts'
 import { claimedPodsStart } from './storage/claimed-pods.ts'
 import { unusedDisksAreDetached } from './storage/detached-disks.ts'
+import { disksWaitForTheirPod } from './storage/first-pods.ts'
 import { mountedDisksStay } from './storage/mounted-disks.ts'
 import { oneWriter } from './storage/writers.ts'
 import { SUITES } from './suites/index.ts'
@@ -252,6 +260,14 @@ export const PROPERTIES: readonly PropertyDefinition[] = [
   endEqualsTwin,
   expectationsAreMet,
   kubeletsKeepToTheirPods,
+  jobsFollowTheirPolicies,
+  cronJobsFollowTheirSettings,
+  statefulSetsFollowTheirSettings,
+  stalledRolloutsAreReported,
+  autoscalerKeepsItsPace,
+  autoscalerFollowsItsMetric,
+  disksWaitForTheirPod,
+  unreadyPodsArePublished,
 ]
 
 /** Adds every built-in property. */

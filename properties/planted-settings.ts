@@ -1,5 +1,5 @@
 /** Invented bugs in which the components misread an object: they ignore one of its settings, or see one that it lacks. */
-import type { Pod, ReplicaSet } from '../src/objects/index.ts'
+import type { HorizontalPodAutoscaler, Pod, ReplicaSet } from '../src/objects/index.ts'
 import type { Defect } from '../src/trial/scenario/registry.ts'
 import { ignoring, misreading } from './ignoring.ts'
 import { planted } from './plant.ts'
@@ -125,6 +125,68 @@ export const PLANTED_IN_SETTINGS: readonly Defect[] = [
       return replicas > 0 && set.status?.readyReplicas === replicas
         ? { ...set, spec: { ...set.spec, replicas: replicas - 1 } }
         : set
+    }),
+  ),
+  planted(
+    'lawless-jobs',
+    'controllers read no podFailurePolicy',
+    'midway',
+    'jobs-follow-their-policies',
+    ignoring(['Job'], 'spec.podFailurePolicy'),
+  ),
+  planted(
+    'sleepless-cronjobs',
+    'controllers read no suspend of CronJobs',
+    'cronjobs',
+    'cronjobs-follow-their-settings',
+    ignoring(['CronJob'], 'spec.suspend'),
+  ),
+  planted(
+    'diskless-statefulsets',
+    'controllers read no volumeClaimTemplates',
+    'midway',
+    'statefulsets-follow-their-settings',
+    ignoring(['StatefulSet'], 'spec.volumeClaimTemplates'),
+  ),
+  planted(
+    'patient-rollouts',
+    'controllers read no progressDeadlineSeconds',
+    'storms',
+    'stalled-rollouts-are-reported',
+    ignoring(['Deployment'], 'spec.progressDeadlineSeconds'),
+  ),
+  planted(
+    'unbridled-autoscaler',
+    'autoscalers read no behavior',
+    'autoscaler-policies',
+    'autoscaler-keeps-its-pace',
+    ignoring(['HorizontalPodAutoscaler'], 'spec.behavior'),
+  ),
+  planted(
+    'eager-disks',
+    'components read no volumeBindingMode',
+    'midway',
+    'disks-wait-for-their-pod',
+    ignoring(['StorageClass'], 'volumeBindingMode'),
+  ),
+  planted(
+    'shy-services',
+    'controllers read no publishNotReadyAddresses',
+    'storms',
+    'unready-pods-are-published',
+    ignoring(['Service'], 'spec.publishNotReadyAddresses'),
+  ),
+  planted(
+    'generous-autoscaler',
+    'autoscalers take 5 % for every target of utilization',
+    'autoscaler-policies',
+    'autoscaler-follows-its-metric',
+    misreading<HorizontalPodAutoscaler>(['HorizontalPodAutoscaler'], (autoscaler) => {
+      const target = { type: 'Utilization', averageUtilization: 5 } as const
+      const metrics = autoscaler.spec.metrics?.map((one) =>
+        one.resource ? { ...one, resource: { ...one.resource, target } } : one,
+      )
+      return { ...autoscaler, spec: { ...autoscaler.spec, metrics } }
     }),
   ),
 ]

@@ -16,7 +16,7 @@ import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
 import { afterwards, CONTROLLER_LEASE, onFact } from '../define.ts'
 import { onUnansweredCreation } from './unanswered.ts'
 
-const SCHEDULED_AT = 'batch.kubernetes.io/cronjob-scheduled-timestamp'
+export const SCHEDULED_AT = 'batch.kubernetes.io/cronjob-scheduled-timestamp'
 /** An undisturbed run starts at most this long after its scheduled time. */
 const START_WITHIN: Micros = 15 * SECOND
 const LOOK_EVERY: Micros = 10 * SECOND
@@ -222,7 +222,7 @@ function judge(
 
 const schedules = new Map<string, CronSchedule>()
 
-function scheduleOf({ schedule, timeZone: zone = 'UTC' }: CronJob['spec']): CronSchedule {
+export function scheduleOf({ schedule, timeZone: zone = 'UTC' }: CronJob['spec']): CronSchedule {
   const key = `${zone} ${schedule}`
   const found = schedules.get(key) ?? parseSchedule(schedule, timeZone(zone))
   schedules.set(key, found)

@@ -27,7 +27,8 @@ interface Course {
   changedAt: Micros
 }
 
-function endOf(job: Job | undefined): string | undefined {
+/** The reason for which the Job ends, from the moment that this is decided. */
+export function endOf(job: Job | undefined): string | undefined {
   for (const type of ['FailureTarget', 'Failed', 'SuccessCriteriaMet', 'Complete']) {
     const condition = findCondition(job?.status?.conditions, type)
     if (condition?.status === 'True') return condition.reason ?? type

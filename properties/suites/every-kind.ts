@@ -107,30 +107,46 @@ const DISK_OWNERS: readonly KubeObject[] = [
   })),
 ]
 
+const SHARED_CLAIM = { ...CLAIM_SPEC, accessModes: ['ReadWriteMany'], storageClassName: '' } as const
+
+/** A folder of a file server, which is emptied for the next claim. */
+function share(name: string, more: object): KubeObject {
+  const nfs = { server: 'files.example', path: `/${name}` }
+  const spec = {
+    capacity: { storage: '1Gi' },
+    accessModes: ['ReadWriteMany'],
+    persistentVolumeReclaimPolicy: 'Recycle',
+  }
+  return plain('v1', 'PersistentVolume', name, { spec: { ...spec, nfs, ...more } })
+}
+
 /** A volume that an administrator made, for one claim by name. */
 const SHELF: readonly KubeObject[] = [
   plain('storage.k8s.io/v1', 'StorageClass', 'shelves', {
     provisioner: 'kubernetes.io/no-provisioner',
     volumeBindingMode: 'Immediate',
   }),
-  plain('v1', 'PersistentVolume', 'shelf', {
-    spec: {
-      storageClassName: 'shelves',
-      capacity: { storage: '1Gi' },
-      accessModes: ['ReadWriteMany'],
-      persistentVolumeReclaimPolicy: 'Recycle',
-      nfs: { server: 'files.example', path: '/shelf' },
-    },
-  }),
+  share('shelf', { storageClassName: 'shelves' }),
   plain(
     'v1',
     'PersistentVolumeClaim',
     'uploads',
-    { spec: { ...CLAIM_SPEC, accessModes: ['ReadWriteMany'], storageClassName: 'shelves' } },
+    { spec: { ...SHARED_CLAIM, storageClassName: 'shelves' } },
     'default',
   ),
   withPodSpec(web({ name: 'intake', replicas: 2, cpu: '50m', graceSeconds: 2 }), () => ({
     volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'uploads' } }],
+  })),
+]
+
+/** A volume that names its claim, and a claim that names its volume. */
+const RESERVED: readonly KubeObject[] = [
+  share('left', { claimRef: { namespace: 'default', name: 'minutes' } }),
+  share('right', {}),
+  plain('v1', 'PersistentVolumeClaim', 'minutes', { spec: SHARED_CLAIM }, 'default'),
+  plain('v1', 'PersistentVolumeClaim', 'drafts', { spec: { ...SHARED_CLAIM, volumeName: 'right' } }, 'default'),
+  withPodSpec(web({ name: 'office', replicas: 1, cpu: '50m', graceSeconds: 2 }), () => ({
+    volumes: ['minutes', 'drafts'].map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
   })),
 ]
 
@@ -213,6 +229,20 @@ const FAILURES: readonly KubeObject[] = [
   }),
 ]
 
+const INDEXES = { completionMode: 'Indexed', completions: 3, parallelism: 2, backoffLimit: 20 } as const
+const OTHER_CODES = { containerName: 'batch', operator: 'NotIn', values: [1, 2] } as const
+
+/** Jobs that end by what becomes of their indexes. */
+const INDEX_RULES: readonly KubeObject[] = [
+  failing('each-twice', 'Never', { ...INDEXES, backoffLimitPerIndex: 1, maxFailedIndexes: 1 }),
+  failing('each-once', 'Never', {
+    ...INDEXES,
+    backoffLimitPerIndex: 1,
+    podFailurePolicy: { rules: [{ action: 'FailIndex', onExitCodes: OTHER_CODES }] },
+  }),
+  job('enough', { ...INDEXES, completions: 8, successPolicy: { rules: [{ succeededIndexes: '0,2-3' }] } }),
+]
+
 function failing(name: string, restartPolicy: 'Never' | 'OnFailure', parts: Partial<JobSpec>): Job {
   const made = job(name, parts)
   const { spec } = made.spec.template
@@ -281,6 +311,8 @@ export const GROUPS: readonly (readonly KubeObject[])[] = [
   SCALED,
   RUNS,
   FAILURES,
+  INDEX_RULES,
+  RESERVED,
   OWN_KIND,
   ...TIGHT,
   AGENTS,

@@ -2,7 +2,7 @@
  * The built-in suites: named sources of scenarios, each with the workload, faults and steps of users that reach one part of the
  * cluster. Every suite checks every property.
  */
-import { AUTOSCALER_SUITES } from './autoscalers.ts'
+import { AUTOSCALER_POLICY_SUITES, AUTOSCALER_SUITES } from './autoscalers.ts'
 import { BOTTLENECK_SUITES } from './bottlenecks.ts'
 import { CLUSTER_SUITES } from './cluster.ts'
 import { CONTROL_PLANE_SUITES } from './control-plane.ts'
@@ -71,4 +71,5 @@ export const SUITES: SuiteList = [
   ...LATER_BROAD_SUITES,
   ...LATER_ETCD_SUITES,
   stormsUpon(OF_COMPONENTS),
+  ...AUTOSCALER_POLICY_SUITES,
 ]

@@ -5,142 +5,22 @@
 import { mergePatch } from '../../src/apiserver/merge-patch.ts'
 import { namesOf, type WorkloadStep } from '../../src/cluster/index.ts'
 import {
-  type Container,
   type Kind,
   type KubeObject,
-  type PodSpec,
   type PodTemplateSpec,
-  type Probe,
   resourceOfKind,
   validateCreate,
 } from '../../src/objects/index.ts'
 import type { Dice, Scenario } from '../../src/trial/index.ts'
+import { ANY, POOL, SERVING } from './pod-settings.ts'
 import { SECOND } from './recipes.ts'
-
-type PodSetting = (spec: PodSpec, labels: Readonly<Record<string, string>>) => Partial<PodSpec>
 
 /** A named release refuses more than a cluster without one. */
 const STRICTEST = '1.37'
-const HOST = 'kubernetes.io/hostname'
-/** A label that people give to every node. A kubelet knows it from the API only. */
-const POOL = 'example.com/pool'
 /** Nodes have registered by then. */
 const REGISTERED_MICROS = 6 * SECOND
 
-/** Changes the first container. */
-function main(change: (container: Container) => Partial<Container>): PodSetting {
-  return ({ containers: [first, ...others] }) =>
-    first === undefined ? {} : { containers: [{ ...first, ...change(first) }, ...others] }
-}
-
-/** The probes that the container has, asked in another way. */
-function probing(handler: Partial<Probe>): PodSetting {
-  const other = (probe: Probe | undefined) => {
-    if (probe === undefined) return undefined
-    const { httpGet: _http, tcpSocket: _tcp, exec: _exec, grpc: _grpc, ...times } = probe
-    return { ...times, ...handler }
-  }
-  return main(({ readinessProbe, livenessProbe }) => ({
-    ...(readinessProbe && { readinessProbe: other(readinessProbe) }),
-    ...(livenessProbe && { livenessProbe: other(livenessProbe) }),
-  }))
-}
-
-/** Adds an init container behind those that the pod has. */
-function initializing(container: Container): PodSetting {
-  return ({ initContainers = [] }) => ({ initContainers: [...initContainers, container] })
-}
-
-const SMALL = { requests: { cpu: '10m', memory: '8Mi' } }
-const PREPARE: Container = { name: 'prepare', image: 'registry.example/prepare:v1', resources: SMALL }
-const PROXY: Container = { name: 'proxy', image: 'registry.example/proxy:v1', restartPolicy: 'Always' }
-const LISTENS: Probe = { tcpSocket: { port: 15_021 }, periodSeconds: 2 }
-const READY: Probe = { httpGet: { path: '/ready', port: 8080 } }
-
-/** For programs that run until they are stopped. */
-const SERVING: readonly PodSetting[] = [
-  ({ containers }) => ({
-    containers: [...containers, { name: 'logs', image: 'registry.example/logs:v1', resources: SMALL }],
-  }),
-  probing({ tcpSocket: { port: 8080 } }),
-  probing({ exec: { command: ['cat', '/tmp/ready'] } }),
-  probing({ grpc: { port: 8080 } }),
-  main(() => ({ readinessProbe: { ...READY, initialDelaySeconds: 5, periodSeconds: 3, successThreshold: 2 } })),
-  main(() => ({
-    livenessProbe: { ...READY, periodSeconds: 2, failureThreshold: 2, terminationGracePeriodSeconds: 1 },
-  })),
-  main(() => ({ startupProbe: { ...READY, periodSeconds: 1, failureThreshold: 30 } })),
-  main(() => ({ lifecycle: { postStart: { exec: { command: ['sleep', '2'] } } } })),
-  main(() => ({ lifecycle: { preStop: { exec: { command: ['sleep', '3'] } } } })),
-  main(() => ({ lifecycle: { preStop: { httpGet: { path: '/stop', port: 8080 } } } })),
-]
-
-const ANY: readonly PodSetting[] = [
-  main(({ resources }) => ({ resources: { ...resources, limits: resources?.requests } })),
-  main(() => ({
-    env: [{ name: 'HOUSE', valueFrom: { configMapKeyRef: { name: 'house', key: 'level', optional: true } } }],
-  })),
-  main(() => ({ envFrom: [{ configMapRef: { name: 'house', optional: true } }] })),
-  () => ({ terminationGracePeriodSeconds: 0 }),
-  () => ({ terminationGracePeriodSeconds: 15 }),
-  () => ({ shareProcessNamespace: true }),
-  () => ({ nodeSelector: { 'kubernetes.io/os': 'linux' } }),
-  ({ volumes = [] }) => ({ volumes: [...volumes, { name: 'cache', emptyDir: {} }] }),
-  () => ({ nodeSelector: { [POOL]: 'general' } }),
-  ({ volumes = [] }) => ({ volumes: [...volumes, { name: 'house', configMap: { name: 'house', optional: true } }] }),
-  main(() => ({ imagePullPolicy: 'Always' })),
-  initializing(PREPARE),
-  initializing({ ...PREPARE, name: 'migrate' }),
-  initializing({ ...PROXY, startupProbe: { ...LISTENS, failureThreshold: 10 } }),
-  initializing({ ...PROXY, readinessProbe: LISTENS, livenessProbe: LISTENS }),
-  (_, matchLabels) => ({
-    topologySpreadConstraints: [
-      { maxSkew: 1, topologyKey: HOST, whenUnsatisfiable: 'ScheduleAnyway', labelSelector: { matchLabels } },
-    ],
-  }),
-  () => ({
-    affinity: {
-      nodeAffinity: {
-        requiredDuringSchedulingIgnoredDuringExecution: {
-          nodeSelectorTerms: [{ matchExpressions: [{ key: HOST, operator: 'NotIn', values: ['node-0'] }] }],
-        },
-      },
-    },
-  }),
-  () => ({
-    affinity: {
-      nodeAffinity: {
-        preferredDuringSchedulingIgnoredDuringExecution: [
-          { weight: 10, preference: { matchExpressions: [{ key: HOST, operator: 'In', values: ['node-1'] }] } },
-        ],
-      },
-    },
-  }),
-  (_, matchLabels) => ({
-    affinity: {
-      podAntiAffinity: {
-        preferredDuringSchedulingIgnoredDuringExecution: [
-          { weight: 50, podAffinityTerm: { labelSelector: { matchLabels }, topologyKey: HOST } },
-        ],
-      },
-    },
-  }),
-  () => ({
-    tolerations: [
-      { key: 'node.kubernetes.io/unreachable', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 5 },
-      { key: 'node.kubernetes.io/not-ready', operator: 'Exists', effect: 'NoExecute', tolerationSeconds: 5 },
-    ],
-  }),
-  () => ({
-    tolerations: [{ key: 'example.com/maintenance', operator: 'Exists', tolerationSeconds: 4, effect: 'NoExecute' }],
-  }),
-  () => ({
-    tolerations: [
-      { key: 'example.com/dedicated', operator: 'Exists' },
-      { key: 'example.com/maintenance', operator: 'Exists', tolerationSeconds: 10, effect: 'NoExecute' },
-    ],
-  }),
-]
+const AMOUNTS = { min: { cpu: '5m' }, defaultRequest: { cpu: '20m' }, default: { cpu: '500m' }, max: { cpu: '1' } }
 
 /** Settings that only certain kinds have, as merge patches by kind. */
 const OTHERS: Readonly<Record<string, readonly object[]>> = {
@@ -188,7 +68,11 @@ const OTHERS: Readonly<Record<string, readonly object[]>> = {
     { spec: { jobTemplate: { metadata: { labels: { track: 'stable' } } } } },
     { spec: { successfulJobsHistoryLimit: 0 } },
     { spec: { startingDeadlineSeconds: 20 } },
-    { spec: { timeZone: 'Asia/Kolkata' } },
+    // Trials begin at half past five there.
+    { spec: { timeZone: 'Asia/Kolkata', schedule: '* 5,6 * * *' } },
+    { spec: { jobTemplate: { spec: { parallelism: 2, completions: 2, completionMode: 'Indexed' } } } },
+    { spec: { jobTemplate: { spec: { activeDeadlineSeconds: 3, podReplacementPolicy: 'Failed' } } } },
+    { spec: { jobTemplate: { spec: { ttlSecondsAfterFinished: 3 } } } },
     { spec: { suspend: true } },
   ],
   Service: [
@@ -208,12 +92,14 @@ const OTHERS: Readonly<Record<string, readonly object[]>> = {
     { spec: { selector: { matchLabels: { track: 'stable' } } } },
   ],
   ResourceQuota: [{ spec: { hard: { pods: '9' } } }],
+  LimitRange: [{ spec: { limits: [{ type: 'Container', ...AMOUNTS }] } }],
   ConfigMap: [{ data: { level: 'debug' } }],
   PersistentVolumeClaim: [{ metadata: { labels: { backup: 'daily' } } }],
   HorizontalPodAutoscaler: [
     { spec: { minReplicas: 3 } },
     { spec: { behavior: { scaleDown: { stabilizationWindowSeconds: 0 } } } },
     { spec: { behavior: { scaleUp: { policies: [{ type: 'Pods', value: 1, periodSeconds: 15 }] } } } },
+    { spec: { behavior: { scaleDown: { selectPolicy: 'Disabled' } } } },
   ],
 }
 

@@ -45,7 +45,7 @@ export function withOwners({ truth, topology }: Cluster, objects: readonly KubeO
   return subjects
 }
 
-/** The pods for which no node is left, and those whose disk stays with a pod on another node that is lost or has no reason to leave. */
+/** The pods for which no node or volume is left, and those whose disk stays with a pod on another node that is lost or has no reason to leave. */
 export function blockedPods(cluster: Cluster): readonly Pod[] {
   const { truth } = cluster
   const placed = placedPods(truth)
@@ -59,8 +59,19 @@ export function blockedPods(cluster: Cluster): readonly Pod[] {
   return [...truth.list('pods')].filter((pod) => {
     if (isPodReady(pod) || isPodTerminal(pod) || pod.metadata.deletionTimestamp !== undefined) return false
     if (pod.spec.nodeName !== undefined) return claimKeysOf(pod).some((key) => isKeptFrom(pod, key))
+    if (claimKeysOf(pod).some((key) => findsNoVolume(truth, key))) return true
     return placeFor(cluster, pod, placed, selectsNamespaces(pod) ? 'room' : 'rules') === undefined
   })
+}
+
+/** True if the claim's class makes no volumes, and other claims have all that it has. */
+function findsNoVolume(truth: Truth, key: string): boolean {
+  const claim = truth.get('persistentvolumeclaims', key)
+  if (claim?.status?.phase !== 'Pending') return false
+  const { storageClassName = '' } = claim.spec
+  if (truth.get('storageclasses', storageClassName)?.provisioner !== 'kubernetes.io/no-provisioner') return false
+  const volumes = [...truth.list('persistentvolumes')].filter(({ spec }) => spec.storageClassName === storageClassName)
+  return volumes.every(({ spec, status }) => status?.phase === 'Bound' && spec.claimRef?.uid !== claim.metadata.uid)
 }
 
 function isForOneNode(truth: Truth, claim: string): boolean {
