@@ -39,6 +39,7 @@ export class Calls implements TimerTarget {
   readonly connections: Connections
   readonly #watches: ClientWatches
   readonly #running = new Set<RunningCall>()
+  readonly #onFailed = new WeakMap<RunningCall, (out: Out) => void>()
   #readsInFlight = 0
   #writesInFlight = 0
   #expiry: Timer = 0
@@ -110,11 +111,12 @@ export class Calls implements TimerTarget {
     return isWrite(request) ? this.#writesInFlight >= WRITES_IN_FLIGHT_MAX : this.#readsInFlight >= READS_IN_FLIGHT_MAX
   }
 
-  /** Runs a write of the server itself. */
-  perform(request: ApiRequest, steps: Steps<ApiResponse>, out: Out): void {
+  /** Runs a write of the server itself. `onFailed` is called if it ends with a 5xx. */
+  perform(request: ApiRequest, steps: Steps<ApiResponse>, out: Out, onFailed?: (out: Out) => void): void {
     this.#writesInFlight++
     const call = new RunningCall(this, NOBODY, 0, 'system:apiserver', request, steps, out.now)
     call.isWanted = false
+    if (onFailed !== undefined) this.#onFailed.set(call, onFailed)
     this.#run(call, out)
   }
 
@@ -165,6 +167,7 @@ export class Calls implements TimerTarget {
       out.stream(call.client, { type: 'api-reply', id: call.id, response: shown } as Message)
     }
     if (ticket !== undefined) this.#flow?.leave(ticket, out)
+    if (response.code >= 500) this.#onFailed.get(call)?.(out)
   }
 
   #failsAfterwards({ client, request }: RunningCall, { code }: ApiResponse): boolean {

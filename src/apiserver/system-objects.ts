@@ -3,6 +3,7 @@
  * pkg/controlplane/controller/systemnamespaces, pkg/registry/scheduling/rest (AddSystemPriorityClasses) and pkg/registry/rbac/rest
  * (PostStartHook), v1.33.
  */
+import type { Out } from '../kernel/machine.ts'
 import { SECOND } from '../kernel/time.ts'
 import { type ApiResponse, type KubeObject, type ManagedFieldsEntry, registryKey } from '../objects/index.ts'
 import { SYSTEM_PRIORITY_CLASSES } from '../objects/kinds/priorityclass.ts'
@@ -20,7 +21,7 @@ const NAMESPACES: readonly KubeObject[] = ['default', 'kube-node-lease', 'kube-p
   metadata: { name },
 }))
 
-/** Creates the missing ones whenever a cache is filled. */
+/** Creates the missing ones whenever a cache is filled, and tries again while etcd fails. */
 export function keepSystemObjects(calls: Calls): void {
   keep(calls, 'namespaces', NAMESPACES)
   keep(calls, 'priorityclasses', SYSTEM_PRIORITY_CLASSES)
@@ -49,9 +50,15 @@ function keep(
       if (cache.get(registryKey(resource, namespace, name)) !== undefined) continue
       const request = { verb: 'create', resource, ...(namespace === undefined ? {} : { namespace }), object } as const
       const attempt = () => create(context, kind, request, owners)
-      calls.perform(request, namespace === undefined ? attempt() : patiently(attempt), out)
+      const again = (later: Out) => calls.perform(request, afterAPause(patiently(attempt)), later, again)
+      calls.perform(request, patiently(attempt), out, again)
     }
   }
+}
+
+function* afterAPause(steps: Steps<ApiResponse>): Steps<ApiResponse> {
+  yield* sleep(SECOND)
+  return yield* steps
 }
 
 /** Repeats a creation until the namespace is there. */
