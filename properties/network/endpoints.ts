@@ -2,6 +2,7 @@
 import type { Cluster } from '../../src/cluster/index.ts'
 import { type EndpointSlice, isPodReady, keyOf, type Service } from '../../src/objects/index.ts'
 import type { PropertyDefinition } from '../../src/trial/scenario/registry.ts'
+import { onUnansweredCreation } from '../controllers/unanswered.ts'
 import { afterwards, CONTROLLER_LEASE, seconds } from '../define.ts'
 
 /** Watch, a queue with back-off up to a second, and a write. */
@@ -85,12 +86,16 @@ export const noDuplicateEndpoints: PropertyDefinition = {
   mode: 'always',
   claim: 'each endpoint is in only one EndpointSlice of its Service for each set of ports',
   except:
-    'while controller managers change or are disturbed; and, for Services with several slices, until all faults have healed',
+    'while controller managers change or are disturbed; and, for Services with several slices or after a creation without a response, until all faults have healed',
   source: 'kubernetes staging/src/k8s.io/endpointslice, v1.33; kubernetes#93374',
   trigger: 'a slice was written under an undisturbed leader, or the trial ended with endpoint slices',
   catches: ['endpointslice-duplicates-on-stale-cache'],
   monitor(cluster, report) {
     const slicesByService = new Map<string, Map<string, EndpointSlice>>()
+    let mayRepeat = false
+    onUnansweredCreation(cluster, 'endpointslices', () => {
+      mayRepeat = true
+    })
     const check = (service: string, slices: Iterable<EndpointSlice>) => {
       report.reached()
       const twice = firstTwice(slices)
@@ -103,7 +108,7 @@ export const noDuplicateEndpoints: PropertyDefinition = {
       slicesByService.set(service, slices)
       if (current === undefined) slices.delete(key)
       else slices.set(key, current)
-      if (current === undefined || !cluster.calm.leaderSteady(CONTROLLER_LEASE)) return
+      if (current === undefined || mayRepeat || !cluster.calm.leaderSteady(CONTROLLER_LEASE)) return
       // Slices of an earlier service of that name are deleted after the new one's are created.
       const owned = [...slices.values()].filter((slice) => ownerOf(slice) === ownerOf(current))
       let endpoints = 0

@@ -17,8 +17,9 @@ export const steadyServiceAnswers: PropertyDefinition = {
   source: 'documentation "Service"; "Virtual IPs and Service Proxies"',
   trigger: 'a client sent a request to a Service with steady endpoints',
   catches: ['planted-no-backends'],
-  monitor(cluster, report) {
+  monitor(cluster, report, scenario) {
     if (refusesByHash(cluster)) return {}
+    const routed = new Set(scenario?.traffic.filter(({ route }) => route !== undefined).map(({ id }) => id))
     const services = steadyServicesOf(cluster)
     let isReached = false
     cluster.kernel.subscribe(
@@ -48,8 +49,8 @@ export const steadyServiceAnswers: PropertyDefinition = {
         if (stored === undefined || isChoosy(stored)) return
         isReached = true
         report.reached()
-        // A pod of an edge has answered, though with an error.
-        if (outcome === 'ok' || upstream !== undefined) return
+        // A pod of an edge has answered, though with an error, or still waits for the pod behind it.
+        if (outcome === 'ok' || upstream !== undefined || (cause === 'too-slow' && routed.has(client))) return
         // Datagrams go where the first one went until the slices say that its endpoint is gone.
         const isUdp = stored.spec.ports?.some(({ protocol }) => protocol === 'UDP') === true
         const isEndpoint = endpoints.includes(addressIn(backend))

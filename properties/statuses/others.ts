@@ -16,12 +16,17 @@ import {
 import { subjectOf } from '../system/blocked.ts'
 import { type Audit, isLive, wrongCounts } from './counts.ts'
 
+type Sized = { readonly spec: { readonly replicas?: number } }
+
 function podsBeside(truth: Truth, { metadata }: KubeObject): readonly Pod[] {
   return [...truth.list('pods')].filter((pod) => pod.metadata.namespace === metadata.namespace)
 }
 
-function isScaled({ metadata }: Pod): boolean {
-  return SCALABLE_WORKLOADS.some(({ kind }) => kind === metadata.ownerReferences?.[0]?.kind)
+/** True if the pod belongs to a workload whose size is not zero. */
+function isWanted(truth: Truth, { metadata: { namespace, ownerReferences: [owner] = [] } }: Pod): boolean {
+  const resource = SCALABLE_WORKLOADS.find(({ kind }) => kind === owner?.kind)?.resource
+  const workload = resource && (truth.get(resource, `${namespace}/${owner?.name}`) as Sized | undefined)
+  return workload !== undefined && workload.spec.replicas !== 0
 }
 
 const budgets: Audit = function* ({ truth }) {
@@ -37,7 +42,7 @@ const budgets: Audit = function* ({ truth }) {
     const { expectedPods = 0 } = status ?? {}
     const { minAvailable = 0, maxUnavailable } = spec
     // A change of a workload's size does not wake the controller, so only a count of none is certainly wrong.
-    if (expectedPods === 0 && maxUnavailable !== undefined && live.some(isScaled))
+    if (expectedPods === 0 && maxUnavailable !== undefined && live.some((pod) => isWanted(truth, pod)))
       yield `${subjectOf(budget)} selects pods of a workload, and expects none`
     const desiredHealthy =
       maxUnavailable === undefined

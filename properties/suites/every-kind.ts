@@ -142,9 +142,15 @@ const SHELF: readonly KubeObject[] = [
 /** A volume that names its claim, and a claim that names its volume. */
 const RESERVED: readonly KubeObject[] = [
   share('left', { claimRef: { namespace: 'default', name: 'minutes' } }),
-  share('right', {}),
+  share('right', { storageClassName: 'by-name' }),
   plain('v1', 'PersistentVolumeClaim', 'minutes', { spec: SHARED_CLAIM }, 'default'),
-  plain('v1', 'PersistentVolumeClaim', 'drafts', { spec: { ...SHARED_CLAIM, volumeName: 'right' } }, 'default'),
+  plain(
+    'v1',
+    'PersistentVolumeClaim',
+    'drafts',
+    { spec: { ...SHARED_CLAIM, storageClassName: 'by-name', volumeName: 'right' } },
+    'default',
+  ),
   withPodSpec(web({ name: 'office', replicas: 1, cpu: '50m', graceSeconds: 2 }), () => ({
     volumes: ['minutes', 'drafts'].map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
   })),

@@ -10,6 +10,7 @@ import {
   keyOf,
   type Pod,
   parseTime,
+  SELECTED_NODE,
 } from '../../src/objects/index.ts'
 import type { Scenario } from '../../src/trial/scenario/scenario.ts'
 import { placeFor } from '../scheduler/room.ts'
@@ -58,10 +59,21 @@ export function blockedPods(cluster: Cluster): readonly Pod[] {
     staying.some((other) => other.spec.nodeName !== spec.nodeName && claimKeysOf(other).includes(claim))
   return [...truth.list('pods')].filter((pod) => {
     if (isPodReady(pod) || isPodTerminal(pod) || pod.metadata.deletionTimestamp !== undefined) return false
-    if (pod.spec.nodeName !== undefined) return claimKeysOf(pod).some((key) => isKeptFrom(pod, key))
+    if (pod.spec.nodeName !== undefined)
+      return claimKeysOf(pod).some((key) => isKeptFrom(pod, key) || cameTooLate(truth, key, pod))
     if (claimKeysOf(pod).some((key) => findsNoVolume(truth, key))) return true
     return placeFor(cluster, pod, placed, selectsNamespaces(pod) ? 'room' : 'rules') === undefined
   })
+}
+
+/** True if the claim has replaced the one with which the pod was scheduled. It waits for a node that no scheduler will choose. */
+function cameTooLate(truth: Truth, key: string, pod: Pod): boolean {
+  const claim = truth.get('persistentvolumeclaims', key)
+  if (claim?.status?.phase !== 'Pending' || claim.metadata.annotations?.[SELECTED_NODE] !== undefined) return false
+  const { creationTimestamp = '', ownerReferences } = claim.metadata
+  const { volumeBindingMode } = truth.get('storageclasses', claim.spec.storageClassName ?? '') ?? {}
+  if (volumeBindingMode !== 'WaitForFirstConsumer' || ownerReferences !== undefined) return false
+  return creationTimestamp > (pod.metadata.creationTimestamp ?? '')
 }
 
 /** True if the claim's class makes no volumes, and other claims have all that it has. */
