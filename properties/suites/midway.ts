@@ -4,7 +4,7 @@
  */
 import fc, { type Arbitrary } from 'fast-check'
 import { SMALL_TOPOLOGY, type Topology } from '../../src/cluster/index.ts'
-import type { KubeObject, StatefulSet } from '../../src/objects/index.ts'
+import type { KubeObject, Service, StatefulSet } from '../../src/objects/index.ts'
 import { even } from '../../src/trial/draw/arbitraries.ts'
 import { Dice, type Recipe, type Scenario } from '../../src/trial/index.ts'
 import { withKinds } from '../../src/trial/scenario/kinds.ts'
@@ -71,6 +71,11 @@ function dependsOnTiming({ kind, ...parts }: KubeObject): boolean {
   )
 }
 
+/** True for a Service whose Endpoints people write. If it got a selector for a while, they would race with a controller. */
+function leadsOutside(object: KubeObject): boolean {
+  return object.kind === 'Service' && (object as Service).spec.selector === undefined
+}
+
 /** Some of the groups with further settings, and the steps of people who also give these objects other settings. */
 function people(
   groups: typeof GROUPS,
@@ -83,7 +88,7 @@ function people(
   const plain = byPlace(groups.flat())
   const vary = (object: KubeObject, dice: Dice) => {
     const other = varied(object, density.settings, dice)
-    return kinds === 'declared' && dependsOnTiming(other) ? object : other
+    return kinds === 'declared' && (dependsOnTiming(other) || leadsOutside(object)) ? object : other
   }
   return {
     objects: even(0, 0x7fff_ffff).map((seed) => {

@@ -11,7 +11,7 @@ import {
   parseTime,
 } from '../../src/objects/index.ts'
 import { onFact } from '../define.ts'
-import { isAvailable, isLive } from '../statuses/counts.ts'
+import { controllerOf, isAvailable, isLive } from '../statuses/counts.ts'
 import { blockedPods, pausedWithoutSets, waitingFor, withOwners } from './blocked.ts'
 
 /** The back-off of a work queue doubles up to this time. It begins at 5 ms, and at 1 s in these controllers. */
@@ -34,6 +34,8 @@ export class Delays {
   readonly #overcharged = new Set<string>()
   /** By key of the claim: when its disk was last attached. */
   readonly #attachedAt = new Map<string, Micros>()
+  /** By uid. */
+  readonly #hadFailedPods = new Set<string | undefined>()
 
   constructor(cluster: Cluster) {
     this.#cluster = cluster
@@ -57,6 +59,7 @@ export class Delays {
     })
     const unseen = new Set<string | undefined>()
     truth.onChange('pods', ({ previous, current }) => {
+      if (current?.status?.phase === 'Failed') this.#hadFailedPods.add(controllerOf(current))
       if (previous === undefined && calm.disturbedSince(kernel.now)) unseen.add(current?.metadata.uid)
       if (current !== undefined || !unseen.delete(previous?.metadata.uid)) return
       for (const { name } of previous?.metadata.ownerReferences ?? [])
@@ -87,7 +90,8 @@ export class Delays {
   #delays(object: KubeObject, since: Micros): boolean {
     if ((this.#waits.get(keyOf(object)) ?? NEVER) >= since) return true
     if (!isLive(object) && object.metadata.finalizers?.some((name) => !OWN_FINALIZER.test(name)) === true) return true
-    // A Job waits up to six minutes after its pods have failed.
+    // A Job waits up to six minutes after its pods have failed, also if its policy does not count them.
+    if (object.kind === 'Job' && this.#hadFailedPods.has(object.metadata.uid)) return true
     const { failed = 0 } = (object as { readonly status?: { readonly failed?: number } }).status ?? {}
     return failed > 0
   }

@@ -67,8 +67,9 @@ export class Edits {
     if (code < 200 || code >= 300) return code
     const pending = this.#pending.get(key) ?? []
     this.#pending.set(key, pending)
+    // A pod gets no new defaults, and may have been bound since it was read.
+    const own = place.resource === 'pods' ? inverse(before.body, patch) : undoOf(before.body, body, patch)
     // A change on top of another that is not there to stay goes back to what was before both.
-    const own = undoOf(before.body, body, patch)
     const undo = pending.reduceRight<object>((later, earlier) => preferring(earlier, later), own)
     pending.push(undo)
     yield* this.#wait(undoAfterMicros)
