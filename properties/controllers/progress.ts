@@ -17,7 +17,7 @@ export const stalledRolloutsAreReported: PropertyDefinition = {
   id: 'stalled-rollouts-are-reported',
   mode: 'always',
   claim: 'a Deployment reports ProgressDeadlineExceeded after progressDeadlineSeconds without progress, and not before',
-  except: 'while it is paused, changes or the cluster is disturbed, and after clocks were wrong',
+  except: 'while it is paused, changes, is being deleted or the cluster is disturbed, and after clocks were wrong',
   source: 'documentation "Deployments", "Failed Deployment"',
   trigger: 'a rollout was under way',
   catches: ['planted-patient-rollouts'],
@@ -25,10 +25,11 @@ export const stalledRolloutsAreReported: PropertyDefinition = {
     const { truth, kernel, calm } = cluster
     truth.onChange('deployments', ({ key, previous, current }) => {
       const [before, progress] = [progressOf(previous), progressOf(current)]
+      if (current === undefined || !isLive(current)) return
       const subject = `deployment ${key}`
-      if (progress === undefined && (current?.status?.updatedReplicas ?? 0) > 0)
+      if (progress === undefined && (current.status?.updatedReplicas ?? 0) > 0)
         report.fail({ subject, shape: 'silent', message: `${subject} has new pods, and no condition Progressing` })
-      if (current === undefined || progress === undefined || calm.wereClocksSet) return
+      if (progress === undefined || calm.wereClocksSet) return
       const { progressDeadlineSeconds = 600, paused } = current.spec
       const deadline = progressDeadlineSeconds * SECOND
       if (progress.reason === 'ProgressDeadlineExceeded' && UNDER_WAY.includes(before?.reason)) {
@@ -40,7 +41,7 @@ export const stalledRolloutsAreReported: PropertyDefinition = {
             message: `${subject} gives up after ${seconds(waited)} without progress`,
           })
       }
-      if (!UNDER_WAY.includes(progress.reason) || paused === true || !isLive(current)) return
+      if (!UNDER_WAY.includes(progress.reason) || paused === true) return
       report.reached()
       const since = kernel.now
       afterwards(cluster, deadline + SLACK_MICROS, () => {

@@ -63,11 +63,13 @@ function placeOf({ kind, metadata }: KubeObject): string {
   return `${kind} ${metadata.namespace} ${metadata.name}`
 }
 
-/** True for workloads that may run out of time, or that keep old pods when their template changes. */
+/** True for workloads that may run out of time, or that keep old pods when their template changes, and for defaults that only new pods get. */
 function dependsOnTiming({ kind, ...parts }: KubeObject): boolean {
   const { type, rollingUpdate } = (parts as Partial<StatefulSet>).spec?.updateStrategy ?? {}
   return (
-    ['Job', 'ReplicaSet', 'ReplicationController'].includes(kind) || type === 'OnDelete' || !!rollingUpdate?.partition
+    ['Job', 'ReplicaSet', 'ReplicationController', 'LimitRange'].includes(kind) ||
+    type === 'OnDelete' ||
+    !!rollingUpdate?.partition
   )
 }
 

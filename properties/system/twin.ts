@@ -6,6 +6,7 @@ import {
   type PersistentVolume,
   type ReplicaSet,
   sameValue,
+  type VolumeAttachment,
 } from '../../src/objects/index.ts'
 import { play } from '../../src/trial/run/play.ts'
 import { type PropertyDefinition, Registry } from '../../src/trial/scenario/registry.ts'
@@ -72,8 +73,13 @@ type End = ReadonlyMap<string, readonly string[]>
 function endOf({ truth, topology }: Cluster): End {
   const used = new Set([...truth.list('pods')].flatMap(claimKeysOf))
   // Empty ReplicaSets and unused claims are left of sizes and versions that a controller may have skipped.
-  const isHistory = (object: KubeObject) => {
+  const isHistory = (object: KubeObject): boolean => {
     const { kind, metadata } = object
+    if (kind === 'VolumeAttachment') {
+      // The disk of such a claim may still be on its way off a node.
+      const volume = truth.get('persistentvolumes', (object as VolumeAttachment).spec.source.persistentVolumeName ?? '')
+      return volume === undefined || isHistory(volume)
+    }
     if (kind === 'ReplicaSet') return (object as ReplicaSet).spec.replicas === 0
     const claim = kind === 'PersistentVolume' ? (object as PersistentVolume).spec.claimRef : metadata
     return kind.startsWith('PersistentVolume') && !used.has(`${claim?.namespace}/${claim?.name}`)

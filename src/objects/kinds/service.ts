@@ -75,7 +75,15 @@ export const SERVICES = defineKind<'services', Service>({
   created: (service, metadata) => copyWith(service, { metadata, status: { loadBalancer: {} } }),
 })
 
-function defaultService(service: Service): Service {
+/** An empty selector is stored as none: it selects no pod, and people write the Endpoints. */
+function withoutEmptySelector(service: Service): Service {
+  if (service.spec.selector === undefined || Object.keys(service.spec.selector).length > 0) return service
+  const { selector: _selector, ...spec } = service.spec
+  return copyWith(service, { spec })
+}
+
+function defaultService(given: Service): Service {
+  const service = withoutEmptySelector(given)
   const before = service.spec
   const type = before.type || 'ClusterIP'
   const sessionAffinity = before.sessionAffinity || 'None'
