@@ -72,11 +72,13 @@ function asDaemon({ spec: { affinity: _replaced, ...spec }, ...template }: PodTe
 }
 
 function isFrom(template: PodTemplateSpec, made: PodTemplateSpec): boolean {
+  // `serviceAccount` is the old name of `serviceAccountName`, which overrules it.
+  const { serviceAccount: _overruled, ...spec } = template.spec
   const { labels = {}, annotations = {} } = template.metadata ?? {}
   return (
     contains(made.metadata?.labels, labels) &&
     contains(made.metadata?.annotations, annotations) &&
-    Object.entries(template.spec).every(([name, value]) => hasAll(made.spec[name as keyof typeof made.spec], value))
+    Object.entries(spec).every(([name, value]) => hasAll(made.spec[name as keyof typeof made.spec], value))
   )
 }
 

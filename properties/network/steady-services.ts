@@ -47,6 +47,8 @@ export const steadyServiceAnswers: PropertyDefinition = {
         if (endpoints === undefined) return
         const stored = cluster.truth.get('services', name)
         if (stored === undefined || isChoosy(stored)) return
+        // A Service that people have made a ClusterIP has no way in from outside.
+        if (from === 'outside' && stored.spec.type === 'ClusterIP') return
         isReached = true
         report.reached()
         // A pod of an edge has answered, though with an error, or still waits for the pod behind it.
