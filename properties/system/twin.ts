@@ -2,8 +2,10 @@
 import { Cluster, servedBy } from '../../src/cluster/index.ts'
 import {
   claimKeysOf,
+  isMadeTooLate,
   type KubeObject,
   type PersistentVolume,
+  type Pod,
   type ReplicaSet,
   sameValue,
   type VolumeAttachment,
@@ -11,6 +13,7 @@ import {
 import { play } from '../../src/trial/run/play.ts'
 import { type PropertyDefinition, Registry } from '../../src/trial/scenario/registry.ts'
 import type { Scenario } from '../../src/trial/scenario/scenario.ts'
+import { controllerOf } from '../statuses/counts.ts'
 import { DroppedKeys } from './dropped.ts'
 
 /** These resources record the course of a run, so they are not compared. */
@@ -75,6 +78,10 @@ function endOf({ truth, topology }: Cluster): End {
   // Empty ReplicaSets and unused claims are left of sizes and versions that a controller may have skipped.
   const isHistory = (object: KubeObject): boolean => {
     const { kind, metadata } = object
+    if (kind === 'Pod') {
+      const job = [...truth.list('jobs')].find((one) => one.metadata.uid === controllerOf(object))
+      return job !== undefined && isMadeTooLate(object as Pod, job)
+    }
     if (kind === 'VolumeAttachment') {
       // The disk of such a claim may still be on its way off a node.
       const volume = truth.get('persistentvolumes', (object as VolumeAttachment).spec.source.persistentVolumeName ?? '')

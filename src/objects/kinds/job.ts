@@ -15,6 +15,7 @@ import { countIndexes, parseIntervals } from '../workloads/intervals.ts'
 import {
   isJobFinished,
   isKeptForItsCount,
+  isMadeTooLate,
   isManagedElsewhere,
   isTracked,
   type Job,
@@ -162,7 +163,7 @@ function jobGaps(job: Job, view: RestView): readonly string[] {
   if (metadata.deletionTimestamp !== undefined) return [`${name} is still being deleted`]
   const owned = view.owned('pods', metadata.uid) as readonly Pod[]
   if (isJobFinished(job)) {
-    const held = owned.find(isTracked)
+    const held = owned.find((pod) => isTracked(pod) && !isMadeTooLate(pod, job))
     return held === undefined ? [] : [`${name} has finished and still holds pod ${held.metadata.name}`]
   }
   const active = owned.filter(isPodActive)

@@ -82,6 +82,15 @@ export function isJobFinished({ status }: Job): boolean {
   return isConditionTrue(status?.conditions, 'Complete') || isConditionTrue(status?.conditions, 'Failed')
 }
 
+/**
+ * True if the pod was made when the Job had finished, by a controller whose cache did not show that yet. As upstream, the pod keeps its
+ * finalizer until it is deleted.
+ */
+export function isMadeTooLate({ metadata }: Pod, { status }: Job): boolean {
+  const end = status?.conditions?.find(({ type }) => type === 'Complete' || type === 'Failed')?.lastTransitionTime
+  return end !== undefined && metadata.creationTimestamp !== undefined && metadata.creationTimestamp > end
+}
+
 export function isIndexed({ completionMode }: JobSpec): boolean {
   return completionMode === 'Indexed'
 }
