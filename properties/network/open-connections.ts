@@ -32,12 +32,14 @@ export const openConnectionsAreKept: PropertyDefinition = {
   id: 'open-connection-is-kept',
   mode: 'always',
   claim: 'an open connection through a Service is not cut while its pod runs',
-  except: 'when the Service changed, or the node of the client lost power',
+  except:
+    'when the Service changed, the node of the client lost power, or a kube-proxy in userspace mode was restarted',
   source: 'kubernetes pkg/proxy/ipvs/graceful_termination.go, v1.33; Linux nf_conntrack',
   trigger: 'a request went out on a connection that was open, after its pod had begun to leave',
   catches: ['proxy-ipvs-abrupt-removal'],
   monitor(cluster, report) {
     const toldAt = installedAt(cluster)
+    /** By node: when it last lost all its connections. */
     const nodeLostAt = new Map<string, Micros>()
     /** Addresses of pods that run, with whether they are leaving. */
     const leaving = new Map<string, boolean>()
@@ -48,6 +50,10 @@ export const openConnectionsAreKept: PropertyDefinition = {
       else leaving.set(address, current.metadata.deletionTimestamp !== undefined)
     })
     onFact(cluster, 'host-crashed', ({ host }, at) => nodeLostAt.set(host, at))
+    if (cluster.topology.proxyMode === 'userspace')
+      onFact(cluster, 'process-started', ({ process, name }, at) => {
+        if (name.startsWith('kube-proxy')) nodeLostAt.set(cluster.kernel.hostOf(process), at)
+      })
     cluster.kernel.subscribe('request-finished', ({ opened, backend }) => {
       if (!opened && leaving.get(backend.slice(0, backend.indexOf(':'))) === true) report.reached()
     })

@@ -11,13 +11,15 @@ import { excusedByScarcity, subjectOf } from './blocked.ts'
 /** Longer than a controller manager's caches and rate limits take. */
 const BOUND_MICROS: Micros = 30_000_000
 const FORBIDDEN = 403
+/** After so many failed syncs the back-off, which doubles from 5 ms, comes near the bound. */
+const MANY_FAILURES = 12
 
 export const daemonsOnEveryNode: PropertyDefinition = {
   id: 'daemonset-on-every-node',
   mode: 'always',
   claim: 'a DaemonSet has a pod on each of its nodes within 30 s, and a ready one at the end',
   except:
-    'while the cluster is disturbed, and after admission has refused pods; and if etcd can no longer serve the API servers',
+    'while the cluster is disturbed, and after admission has refused pods or many syncs have failed; and if etcd can no longer serve the API servers',
   source: 'documentation "DaemonSet": all (or some) nodes run a copy of a pod',
   trigger: 'there was a node for a DaemonSet',
   catches: ['planted-idle-daemonsets'],
@@ -32,6 +34,11 @@ export const daemonsOnEveryNode: PropertyDefinition = {
     const refusing = new Set<string | undefined>()
     onFact(cluster, 'api-request', ({ verb, resource, namespace, code }) => {
       if (code === FORBIDDEN && verb === 'create' && resource === 'pods') refusing.add(namespace)
+    })
+    const failures = new Map<string, number>()
+    onFact(cluster, 'sync-failed', ({ controller, key }) => {
+      if (controller === 'daemonset' && cluster.calm.disturbedSince(cluster.kernel.now))
+        failures.set(key, (failures.get(key) ?? 0) + 1)
     })
     const isBare = (set: DaemonSet, node: string) =>
       pods.on(set.metadata.uid as string, node).every(({ hasEnded, isLeaving }) => hasEnded && isLeaving)
@@ -58,7 +65,7 @@ export const daemonsOnEveryNode: PropertyDefinition = {
       if (lacking.get(place) !== since || set === undefined || `${set.metadata.uid}/${node}` !== place) return
       lacking.delete(place)
       if (!isBare(set, node) || !placesOf(cluster, set).includes(node)) return
-      if (refusing.has(set.metadata.namespace)) return
+      if (refusing.has(set.metadata.namespace) || (failures.get(key) ?? 0) >= MANY_FAILURES) return
       if (cluster.calm.disturbedSince(since) || !cluster.calm.leaderSteady(CONTROLLER_LEASE)) return
       report.fail({
         subject: `DaemonSet ${key}`,
