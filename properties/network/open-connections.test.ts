@@ -10,7 +10,7 @@ const ADDRESS = '10.244.1.5'
 /** One client, its connection to the only pod of a service, and the node that translates it. */
 class History {
   readonly #plans = new Map<string, unknown>()
-  readonly #told = new ToldCluster({ networkOf: () => ({ plans: this.#plans }) })
+  readonly #told = new ToldCluster({ topology: { proxyMode: 'ipvs' }, networkOf: () => ({ plans: this.#plans }) })
   readonly failures: Violation[] = []
   #openedAt: Micros = 0
 
