@@ -85,7 +85,7 @@ function endOf({ truth, topology }: Cluster): End {
     if (kind === 'VolumeAttachment') {
       // The disk of such a claim may still be on its way off a node.
       const volume = truth.get('persistentvolumes', (object as VolumeAttachment).spec.source.persistentVolumeName ?? '')
-      return volume === undefined || isHistory(volume)
+      return volume !== undefined && isHistory(volume)
     }
     if (kind === 'ReplicaSet') return (object as ReplicaSet).spec.replicas === 0
     const claim = kind === 'PersistentVolume' ? (object as PersistentVolume).spec.claimRef : metadata

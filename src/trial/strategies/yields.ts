@@ -1,6 +1,6 @@
-/** Follows what the lanes of a campaign find, and lets the suites that find little sit out every second turn. */
+/** Follows the findings of a campaign's lanes, and lets the suites that find little sit out every second turn. */
 
-/** What a lane found that no lane before it had. */
+/** The cost of a lane, and its counts of features and kinds of failure that no earlier lane had. */
 export interface Yield {
   readonly suite: string
   readonly events: number
