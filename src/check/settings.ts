@@ -14,6 +14,8 @@ export interface Settings {
   /** `Rollout.argoproj.io` -> the built-in kind that it behaves like. */
   readonly podsLike: Readonly<Record<string, string>>
   readonly accepted: readonly AcceptedFinding[]
+  /** Modules with the user's own invariants, by their paths from the folder of the file. Default: none. */
+  readonly invariants?: readonly string[]
   /** The memory that pods of the running cluster use. Default: not known. */
   readonly measured?: readonly MeasuredUse[]
   /** Where entries are in the user's file: `programs/shop/web` or `accepted/0` -> `seatrial.yaml:7:3`. */

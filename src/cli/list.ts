@@ -9,7 +9,7 @@ import type { Io } from './terminal/io.ts'
 
 export interface ListFlags {
   readonly json?: boolean
-  readonly properties?: string
+  readonly properties?: readonly string[]
   readonly verbose?: boolean
 }
 

@@ -7,8 +7,8 @@ import type { Scenario, TrialId, TrialResult } from '../trial/index.ts'
 
 /** The sources of a worker's registry, besides the built-in ones. */
 export interface WorkerSetup {
-  /** A user's own properties: path of a module. */
-  readonly propertiesFile?: string
+  /** Paths of the user's own modules. */
+  readonly propertiesFiles?: readonly string[]
 }
 
 export interface TrialsJob {

@@ -1,50 +1,41 @@
-/** Loads a user's module, which adds faults, defects, properties and suites to the built-in ones. */
+/** Loads a user's modules, which add faults, defects, properties and suites to the built-in ones. */
 import { spawnSync } from 'node:child_process'
 import { existsSync } from 'node:fs'
+import { register } from 'node:module'
 import { relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { standardRegistry } from '../standard-registry.ts'
 import type { Registry } from '../trial/scenario/registry.ts'
 import { UserError } from '../trial/scenario/user-error.ts'
 import { boundAdded, knownOf } from './bounded.ts'
+import { type OwnModule, registerModule } from './register-module.ts'
 
-/**
- * Returns the built-in registry with the additions of the module at `file`, whose default export is called with the registry.
- * @throws UserError
- */
-export async function loadRegistry(file?: string): Promise<Registry> {
+/** Returns the built-in registry with the additions of the modules. @throws UserError */
+export async function loadRegistry(files: readonly string[] = []): Promise<Registry> {
   const registry = standardRegistry()
-  if (file === undefined) return registry
   const known = knownOf(registry)
-  const path = resolve(file)
-  assertModule(file)
-  const near = relative(process.cwd(), path)
-  const shown = near.startsWith('..') ? file : near
-  const register = (await importModule(path, shown)) as { readonly default?: unknown }
-  if (typeof register.default !== 'function') {
-    throw new UserError({
-      what: 'the module has no default export that is a function',
-      where: shown,
-      mend: 'export default (registry) => { registry.property({ … }) }',
-    })
-  }
-  let answer: unknown
-  try {
-    answer = register.default(registry)
-  } catch (error) {
-    throw mistakeIn(path, shown, 'registering failed', error)
-  }
-  if (answer instanceof Promise) {
-    // The promise is not awaited, so its rejection must not become an unhandled one.
-    answer.catch(() => {})
-    throw new UserError({
-      what: 'the default export is an async function',
-      where: shown,
-      mend: 'register at once: export default (registry) => { registry.property({ … }) }',
-    })
+  for (const file of files) {
+    assertModule(file)
+    const path = resolve(file)
+    const near = relative(process.cwd(), path)
+    const shown = near.startsWith('..') ? file : near
+    const module = await importModule(path, shown)
+    try {
+      registerModule(registry, module)
+    } catch (error) {
+      throw mistakeIn(path, shown, 'registering failed', error)
+    }
   }
   boundAdded(registry, known)
   return registry
+}
+
+let builtIn: ReadonlySet<string> | undefined
+
+/** The ids of the properties that are not built in, in the order of registration. */
+export function ownPropertiesOf(registry: Registry): string[] {
+  builtIn ??= new Set(standardRegistry().properties.keys())
+  return [...registry.properties.keys()].filter((id) => builtIn?.has(id) !== true)
 }
 
 /** @throws UserError if there is no such file */
@@ -57,20 +48,9 @@ export function assertModule(file: string): void {
   })
 }
 
-async function importModule(path: string, shown: string): Promise<unknown> {
-  if (/\.[cm]?ts$/.test(path) && !import.meta.url.endsWith('.ts')) {
-    try {
-      const { register } = await import('tsx/esm/api')
-      register()
-    } catch {
-      if (!readsTypeScript())
-        throw new UserError({
-          what: `a TypeScript file needs the package tsx with Node ${process.versions.node}`,
-          where: shown,
-          mend: 'npm install --save-dev tsx, or take Node 22.18 or later, or write the file in JavaScript',
-        })
-    }
-  }
+async function importModule(path: string, shown: string): Promise<OwnModule> {
+  // Seatrial runs from its sources only where TypeScript is loaded already.
+  if (!import.meta.url.endsWith('.ts') && /\.[cm]?ts$/.test(path)) await loadTypeScript()
   try {
     return await import(pathToFileURL(path).href)
   } catch (error) {
@@ -78,10 +58,16 @@ async function importModule(path: string, shown: string): Promise<unknown> {
   }
 }
 
-/** Newer versions of Node can load TypeScript by removing the types. */
-function readsTypeScript(): boolean {
-  const { typescript } = process.features as { readonly typescript?: unknown }
-  return typescript !== undefined && typescript !== false
+let loadsTypeScript = false
+
+async function loadTypeScript(): Promise<void> {
+  if (loadsTypeScript) return
+  loadsTypeScript = true
+  // A user who has tsx may rely on its ways to find files: imports without an ending, paths of tsconfig.json.
+  const tsx = await import('tsx/esm/api').catch(() => undefined)
+  tsx?.register()
+  const { HOOKS_URL } = await import('./typescript-hooks.ts')
+  register(HOOKS_URL)
 }
 
 /** Turns an error of the user's module into a UserError with the line where it was thrown. */

@@ -4,19 +4,21 @@
  */
 import { availableParallelism } from 'node:os'
 import { resolve } from 'node:path'
-import type { Registry } from '../trial/index.ts'
+import { type Registry, suggest } from '../trial/index.ts'
+import { invariantFiles } from './input/invariants.ts'
+import { ACCEPTABLE, readSettingsFile, SETTINGS_FILE } from './input/settings.ts'
 import type { Io } from './io.ts'
 import type { WorkerSetup } from './jobs.ts'
 import { parseBudget, parseCount } from './parse-values.ts'
 import { Pool } from './pool.ts'
-import { assertModule, loadRegistry } from './registry.ts'
+import { assertModule, loadRegistry, ownPropertiesOf } from './registry.ts'
 
 /** Flags that these commands share. */
 export interface SessionFlags {
   readonly json?: boolean
   readonly workers?: string
   readonly watchdog?: string
-  readonly properties?: string
+  readonly properties?: readonly string[]
   readonly dir?: string
   /** Write each failure as a Vitest file too. */
   readonly test?: boolean
@@ -34,7 +36,10 @@ export interface Session {
   elsewhere(): Pool
   /** Folder of findings, absolute. */
   readonly dir: string
-  readonly propertiesFile: string | undefined
+  /** The user's modules, absolute. */
+  readonly propertiesFiles: readonly string[]
+  /** The ids of the properties that these modules add. */
+  readonly own: readonly string[]
   /** Failures are written as Vitest files too. */
   readonly writesTests: boolean
   /** Returns the exit status: 3 if there were errors outside of any trial, which it prints; otherwise the given one. */
@@ -44,21 +49,28 @@ export interface Session {
   close(): Promise<void>
 }
 
+export interface SessionOptions {
+  /** The paths of the manifests or the project that the command is about. The invariants of their `seatrial.yaml` count. */
+  readonly manifests?: readonly string[] | undefined
+}
+
 const WATCHDOG_MILLIS = 30_000
 const WORKERS_MAXIMUM = 64
 
 /** @throws UserError for flags that make no sense or a module that cannot be loaded. */
-export async function openSession(io: Io, flags: SessionFlags): Promise<Session> {
+export async function openSession(io: Io, flags: SessionFlags, { manifests }: SessionOptions = {}): Promise<Session> {
   const size =
     flags.workers === undefined
       ? Math.min(availableParallelism(), 8)
       : parseCount(flags.workers, '--workers', WORKERS_MAXIMUM)
   const watchdogMillis =
     flags.watchdog === undefined ? WATCHDOG_MILLIS : parseBudget(flags.watchdog, '--watchdog') / 1_000
-  const propertiesFile = flags.properties === undefined ? undefined : resolve(io.folder, flags.properties)
-  const setup: WorkerSetup = propertiesFile === undefined ? {} : { propertiesFile }
+  const propertiesFiles = invariantFiles(io.folder, manifests, flags)
+  const setup: WorkerSetup = propertiesFiles.length === 0 ? {} : { propertiesFiles }
   const pool = new Pool({ size, setup, watchdogMillis })
-  const registry = await registryOf(pool, propertiesFile)
+  const registry = await registryOf(pool, propertiesFiles)
+  const own = propertiesFiles.length === 0 ? [] : ownPropertiesOf(registry)
+  if (manifests !== undefined && propertiesFiles.length > 0) noteUnknownAcceptances(io, manifests, own)
   const dir = resolve(io.folder, flags.dir ?? '.seatrial')
   let second: Pool | undefined
   return {
@@ -73,7 +85,8 @@ export async function openSession(io: Io, flags: SessionFlags): Promise<Session>
       return second
     },
     dir,
-    propertiesFile,
+    propertiesFiles,
+    own,
     writesTests: flags.test === true,
     settle(status) {
       const strays = new Set([...pool.strays, ...(second?.strays ?? [])])
@@ -97,14 +110,26 @@ export async function openSession(io: Io, flags: SessionFlags): Promise<Session>
  * The registry of this thread. A worker loads the user's module first, since a worker can be stopped: a module that never
  * finishes loading would block this thread, and with it the campaign.
  */
-async function registryOf(pool: Pool, propertiesFile: string | undefined): Promise<Registry> {
-  if (propertiesFile === undefined) return loadRegistry()
+async function registryOf(pool: Pool, files: readonly string[]): Promise<Registry> {
+  if (files.length === 0) return loadRegistry()
   try {
-    assertModule(propertiesFile)
+    for (const file of files) assertModule(file)
     await pool.run({ kind: 'hello' })
-    return await loadRegistry(propertiesFile)
+    return await loadRegistry(files)
   } catch (error) {
     await pool.close()
     throw error
+  }
+}
+
+function noteUnknownAcceptances(io: Io, manifests: readonly string[], own: readonly string[]): void {
+  const { accepted, places } = readSettingsFile(io.folder, manifests).settings
+  const known = [...own, ...ACCEPTABLE]
+  for (const [index, { finding }] of accepted.entries()) {
+    if (known.includes(finding)) continue
+    const where = places?.[`accepted/${index}`] ?? SETTINGS_FILE
+    io.err(
+      `${where}: note: there is no finding or invariant "${finding}"\n    ${suggest(finding.slice(0, 60), known)}\n`,
+    )
   }
 }

@@ -48,11 +48,14 @@ export function parseSettings(text: string, file: string, findings?: readonly st
   reader.finish()
   const members = reader.known(entries, 'the file', FILE_MEMBERS)
   const member = (name: string) => members.get(name)?.value ?? null
+  const invariants = invariantsIn(member('invariants'), reader, places)
   const settings: Settings = {
     cluster: clusterOf(member('cluster'), reader),
     programs: programsIn(member('programs'), reader, places),
     podsLike: podsLikeOf(member('podsLike'), reader),
-    accepted: acceptedIn(member('accepted'), reader, places, findings),
+    // The ids of own invariants are known only once their modules are loaded.
+    accepted: acceptedIn(member('accepted'), reader, places, invariants.length === 0 ? findings : undefined),
+    ...(invariants.length === 0 ? {} : { invariants }),
     places,
   }
   reader.finish()
@@ -170,6 +173,21 @@ function podsLikeOf(node: Node | null, reader: YamlReader): Settings['podsLike']
     else kinds[key] = kind
   }
   return kinds
+}
+
+function invariantsIn(node: Node | null, reader: YamlReader, places: Record<string, string>): readonly string[] {
+  const files: string[] = []
+  for (const item of reader.items(node)) {
+    const file = reader.text(item, 'invariants')?.trim()
+    if (file === undefined) continue
+    if (!/\.[cm]?[jt]s$/.test(file)) {
+      reader.mistake(startOf(item), `${quoted(file)} is no module`, 'write the path of a file, such as two-zones.ts')
+      continue
+    }
+    places[`invariants/${files.length}`] = reader.placeOf(startOf(item))
+    files.push(file)
+  }
+  return files
 }
 
 function acceptedIn(

@@ -39,7 +39,7 @@ const cluster = {
 }
 
 const accepted = {
-  finding: { ...text, description: 'Its id, such as only-one-pod.' },
+  finding: { ...text, description: 'Its id, such as only-one-pod, or the id of an invariant.' },
   object: { ...text, description: 'namespace/name; * stands for any characters.' },
   reason: { ...text, description: 'Why it stays.' },
   until: { ...DAY_SCHEMA, description: 'The last day on which it is accepted.' },
@@ -64,6 +64,11 @@ const members = {
     description: 'Custom resources that make pods, and the built-in kind that each behaves like.',
     propertyNames: { pattern: KIND_AND_GROUP.source },
     additionalProperties: { enum: KINDS_LIKE },
+  },
+  invariants: {
+    type: 'array',
+    description: 'Modules with your own invariants, by their paths from the folder of this file.',
+    items: { type: 'string', pattern: '\\.[cm]?[jt]s$' },
   },
   accepted: {
     type: 'array',

@@ -16,7 +16,8 @@ import {
 import { corpusFolder } from '../../runner/disk/files.ts'
 import { prepareFolder } from '../../runner/disk/findings-folder.ts'
 import type { News } from '../../runner/jobs.ts'
-import { failureOf, type Keeper, ownModuleOf } from '../../runner/journal/keeper.ts'
+import { failureOf, type Keeper } from '../../runner/journal/keeper.ts'
+import { ownModuleOf, propertiesFlags } from '../../runner/own-modules.ts'
 import { REMEMBERED } from '../../runner/second-opinion.ts'
 import type { Session } from '../../runner/session.ts'
 import {
@@ -131,8 +132,7 @@ export async function investigate(
     unsaved = error
   }
   const trialId = printTrialId({ ...id, path })
-  const properties =
-    session.propertiesFile === undefined ? '' : ` --properties ${relative(session.io.folder, session.propertiesFile)}`
+  const properties = propertiesFlags(ownModuleOf(session))
   return {
     signature,
     count,

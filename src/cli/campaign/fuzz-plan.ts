@@ -7,6 +7,7 @@ import { headCommit, seedOfCommit } from '../../runner/disk/git.ts'
 import { packageVersion } from '../../runner/disk/version.ts'
 import { JOURNAL_ENDING, type JournalHead, journalName, type Past, readJournal } from '../../runner/journal/journal.ts'
 import { parseHead } from '../../runner/journal/journal-line.ts'
+import { ownModuleOf, propertiesFlags } from '../../runner/own-modules.ts'
 import { parseBudget, parseCount, parseRate, parseSeed, parseShard } from '../../runner/parse-values.ts'
 import type { Session, SessionFlags } from '../../runner/session.ts'
 import { printShard, RETIRED_STRATEGIES, type Shard, STRATEGIES, suggest, UserError } from '../../trial/index.ts'
@@ -129,9 +130,7 @@ export function planFuzz(session: Session, flags: FuzzFlags): FuzzPlan {
     shard: shard ?? WHOLE,
     ...(strategy === PLAIN ? {} : { strategy }),
     properties: [...session.registry.properties.keys()],
-    ...(session.propertiesFile === undefined
-      ? {}
-      : { propertiesFile: relative(session.io.folder, session.propertiesFile) }),
+    ...ownModuleOf(session),
     ...(budgetMicros === undefined ? {} : { budgetMicros }),
     ...(trials === undefined ? {} : { trials }),
     ...(rate === undefined ? {} : { newStateRate: rate }),
@@ -186,7 +185,7 @@ interface Wanted {
 /** The campaign that was written to last, of those that the flags fit. */
 function latest(session: Session, folder: string, wanted: Wanted): Past {
   const shown = relative(session.io.folder, folder)
-  const own = session.propertiesFile === undefined ? undefined : relative(session.io.folder, session.propertiesFile)
+  const own = propertiesFlags(ownModuleOf(session))
   const same = (a: unknown, b: unknown) => a === undefined || JSON.stringify(a) === JSON.stringify(b)
   const heads = journalsIn(folder).map((name) => ({ name, head: headOf(join(folder, name)) }))
   const fitting = heads.find(
@@ -197,7 +196,7 @@ function latest(session: Session, folder: string, wanted: Wanted): Past {
       same(wanted.strategy, presentStrategy(head.strategy ?? PLAIN)) &&
       same(wanted.suites, head.suites) &&
       same(wanted.defects, head.defects) &&
-      head.propertiesFile === own,
+      propertiesFlags(head) === own,
   )
   if (fitting === undefined)
     throw new UserError({
@@ -223,7 +222,7 @@ function latest(session: Session, folder: string, wanted: Wanted): Past {
 
 function wordsOf(head: JournalHead | undefined): string {
   if (head === undefined) return 'cannot be read'
-  const own = head.propertiesFile === undefined ? '' : ` and --properties ${head.propertiesFile}`
+  const own = head.propertiesFile === undefined ? '' : ` and${propertiesFlags(head)}`
   return `had --seed ${head.seed}, --shard ${printShard(head.shard)}, --strategy ${head.strategy ?? PLAIN}, ${counted(head.suites.length, 'suite')}${own}`
 }
 

@@ -15,13 +15,26 @@ export const OF_CHECK = 'manifests for a trial id of "check"; default: those tha
 export const STRICT = 'also fail when a property was never reached, or one of mode "sometimes" never held'
 export const FAULT_TABLE = 'also a table of faults: the components that each kind struck, by phase of the cluster'
 
+/** The flag that loads own invariants. It may be repeated. */
+export function withProperties(command: Command): Command {
+  return command.option(
+    '--properties <file>',
+    'a module that exports invariants of your own; may be repeated',
+    repeated,
+  )
+}
+
+/** Collects the values of a flag that may be repeated. */
+export function repeated(value: string, earlier: readonly string[] = []): readonly string[] {
+  return [...earlier, value]
+}
+
 /** The flags of commands that run trials. */
 export function withTrials(command: Command): Command {
-  return command
+  return withProperties(command)
     .option('--json', 'one line of JSON for each trial on standard output')
     .option('--workers <count>', 'worker threads; default: as many as there are cores')
     .option('--watchdog <time>', 'real time after which a trial is given up; default 30s')
-    .option('--properties <file>', 'a module of your own that registers properties: export default (registry) => …')
     .option('--dir <folder>', 'where findings go; default .seatrial')
 }
 

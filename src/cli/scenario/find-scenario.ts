@@ -11,6 +11,7 @@ import { inventoryOf } from '../../check/subject/subject.ts'
 import { corpusFolder, readText } from '../../runner/disk/files.ts'
 import { type Checked, recallChecked } from '../../runner/disk/remembered.ts'
 import { readManifests } from '../../runner/input/manifests.ts'
+import { propertiesFlags } from '../../runner/own-modules.ts'
 import type { Session } from '../../runner/session.ts'
 import {
   type About,
@@ -160,12 +161,11 @@ function checkedOf(session: Session, what: string, manifests: readonly string[] 
 const NAME_OF_ONES_OWN = /^\/(?:(?:properties|defects)\/\d+|faults\/\d+\/kind)$/
 
 /** All reasons why a scenario cannot run here. For an unknown name, also the flag that may be missing. */
-export function mistakesHere({ registry, propertiesFile }: Session, { scenario, about }: Kept): ScenarioMistake[] {
+export function mistakesHere({ registry, propertiesFiles }: Session, { scenario, about }: Kept): ScenarioMistake[] {
   const mistakes = mistakesOf(scenario, registry)
-  if (propertiesFile !== undefined) return [...mistakes]
-  const flag = `--properties ${about?.propertiesFile ?? '<file>'}`
+  const flag = propertiesFlags(about).trim() || '--properties <file>'
   const named = mistakes.map((mistake) => {
-    if (!NAME_OF_ONES_OWN.test(mistake.path)) return mistake
+    if (propertiesFiles.length > 0 || !NAME_OF_ONES_OWN.test(mistake.path)) return mistake
     const mend = `if it is one of your own, name its module: ${flag}`
     return { ...mistake, mend: mistake.mend.startsWith('did you mean') ? `${mistake.mend} Or, ${mend}` : mend }
   })

@@ -12,7 +12,7 @@ export function testFileOf({ dir }: Session, scenario: Scenario, signature: stri
 
 /** Writes it, with the user's module by its path from there: the folder may be moved as a whole. @throws UserError */
 export function writeTestFile(
-  { propertiesFile }: Session,
+  { propertiesFiles: [propertiesFile] }: Session,
   file: string,
   { scenario, result, story }: { readonly scenario: Scenario; result: TrialResult; story: readonly StoryLine[] },
 ): void {

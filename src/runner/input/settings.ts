@@ -30,6 +30,7 @@ export interface SettingsFlags {
   readonly nodes?: readonly string[]
   readonly kubernetes?: string
   readonly proxyMode?: string
+  readonly properties?: readonly string[]
 }
 
 export interface ReadSettings {
@@ -56,6 +57,20 @@ export function settingsFile(folder: string, paths: readonly string[]): string {
   return here
 }
 
+/** The built-in ids that `accepted` may name. */
+export const ACCEPTABLE: readonly string[] = FINDINGS.map(({ id }) => id)
+
+/** Reads `seatrial.yaml` alone. @throws UserError */
+export function readSettingsFile(
+  folder: string,
+  paths: readonly string[],
+  acceptable?: readonly string[],
+): Omit<ReadSettings, 'upgrade'> {
+  const file = settingsFile(folder, paths)
+  const shown = relative(folder, file)
+  return { ...parseSettings(existsSync(file) ? readText(file, shown) : '', shown, acceptable), file }
+}
+
 /** @throws UserError for a mistake in any of it */
 export function readSettings(
   folder: string,
@@ -63,13 +78,9 @@ export function readSettings(
   flags: SettingsFlags,
   today: string,
 ): ReadSettings {
-  const file = settingsFile(folder, paths)
-  const shown = relative(folder, file)
-  const { settings, notes } = parseSettings(
-    existsSync(file) ? readText(file, shown) : '',
-    shown,
-    FINDINGS.map(({ id }) => id),
-  )
+  // An accepted id may be that of an own invariant, and those are known only once their modules are loaded.
+  const known = flags.properties === undefined ? ACCEPTABLE : undefined
+  const { settings, notes, file } = readSettingsFile(folder, paths, known)
   const read =
     flags.cluster === undefined ? undefined : clusterFrom(readClusterObjects(folder, flags.cluster), flags.cluster)
   const { kubernetes, proxyMode, nodes } = flags

@@ -20,6 +20,7 @@ export interface JournalHead {
   /** The registered properties; lines of trials name them by their place. */
   readonly properties: readonly string[]
   readonly propertiesFile?: string
+  readonly morePropertiesFiles?: readonly string[]
   readonly budgetMicros?: number
   readonly trials?: number
   readonly newStateRate?: number
@@ -76,6 +77,7 @@ const HEAD = open<Partial<JournalHead> & Pick<JournalHead, 'type' | 'format' | '
   'strategy?': text,
   properties: texts,
   'propertiesFile?': text,
+  'morePropertiesFiles?': texts,
   'budgetMicros?': number,
   'trials?': number,
   'newStateRate?': number,

@@ -14,6 +14,7 @@ import {
   type UserError,
 } from '../../trial/index.ts'
 import { refused, writeTextAtomically } from '../disk/files.ts'
+import { modulesIn } from '../own-modules.ts'
 import { type JournalHead, type Line, parseHead, parseLine, type TrialLine } from './journal-line.ts'
 import { failureOf } from './keeper.ts'
 import type { LaneRecord } from './portfolio-blocks.ts'
@@ -40,10 +41,11 @@ export interface Past {
 export const JOURNAL_ENDING = '.jsonl'
 
 /** The name of a campaign's journal. Two campaigns with the same name would run the same trials. */
-export function journalName({ seed, suites, defects, shard, strategy, propertiesFile }: JournalHead): string {
+export function journalName(head: JournalHead): string {
+  const { seed, suites, defects, shard, strategy } = head
   const part = shard.count === 1 ? '' : `-${shard.index}of${shard.count}`
   const how = strategy === undefined ? '' : `-${strategy}`
-  return `${seed}${part}${how}-${hash64(JSON.stringify([suites, defects, propertiesFile ?? ''])).slice(0, 6)}${JOURNAL_ENDING}`
+  return `${seed}${part}${how}-${hash64(JSON.stringify([suites, defects, modulesIn(head).join('\n')])).slice(0, 6)}${JOURNAL_ENDING}`
 }
 
 /** From so many trials on a feature is common. */

@@ -4,7 +4,6 @@
  */
 import { basename, join, relative } from 'node:path'
 import {
-  type About,
   aboutOf,
   fileStemOf,
   parseTrialId,
@@ -17,6 +16,7 @@ import {
 import { UserError } from '../../trial/scenario/user-error.ts'
 import { corpusFolder, sweepTemporaries } from '../disk/files.ts'
 import { prepareFolder } from '../disk/findings-folder.ts'
+import { ownModuleOf } from '../own-modules.ts'
 import type { Session } from '../session.ts'
 
 /**
@@ -25,12 +25,6 @@ import type { Session } from '../session.ts'
  */
 export function failureOf({ verdict, signature }: TrialResult): string | undefined {
   return verdict === 'passed' || verdict === 'vacuous' ? undefined : (signature ?? verdict)
-}
-
-/** The path of the user's module, which an entry needs to run. */
-export function ownModuleOf({ io, propertiesFile }: Session): Pick<About, 'propertiesFile'> {
-  if (propertiesFile === undefined) return {}
-  return { propertiesFile: relative(io.folder, propertiesFile).replaceAll('\\', '/') }
 }
 
 export class Keeper {

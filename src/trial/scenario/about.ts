@@ -25,6 +25,8 @@ export interface About {
   readonly tells?: string
   /** The user's module that registers the properties it names, from the folder in which it was found. */
   readonly propertiesFile?: string
+  /** Further such modules. */
+  readonly morePropertiesFiles?: readonly string[]
   /** Left by `seatrial check`: what was found, and in which manifests. */
   readonly check?: CheckedAbout
   /** Left by `seatrial operator`: what was found, and the run to play with the operator again. */
