@@ -171,10 +171,28 @@ export interface Suite {
   arbitrary(options: { readonly horizonMicros?: Micros }): Arbitrary<Scenario>
 }
 
+/** The groups of properties, from the store up. A property that is not built in has the family `own`. */
+export const FAMILIES = [
+  'raft',
+  'etcd',
+  'api',
+  'controllers',
+  'scheduler',
+  'kubelet',
+  'storage',
+  'network',
+  'system',
+  'own',
+] as const
+
+export type Family = (typeof FAMILIES)[number]
+
 /** Everything that a run may name. */
 export class Registry {
   readonly faults = new Map<string, FaultKind>()
   readonly properties = new Map<string, PropertyDefinition>()
+  /** The family of each built-in property, by id. */
+  readonly families = new Map<string, Family>()
   /** What `seatrial check` finds, as properties. Kept scenarios name them; lists and campaigns leave them out. */
   readonly findings = new Map<string, PropertyDefinition>()
   readonly defects = new Map<string, Defect>()
