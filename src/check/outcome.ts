@@ -113,6 +113,19 @@ export interface Margin {
   readonly text: string
 }
 
+/** The verdict on one of the user's own invariants, over all runs. */
+export interface InvariantOutcome {
+  readonly id: string
+  readonly claim: string
+  /** `error`: its code threw or hung. */
+  readonly verdict: 'held' | 'violated' | 'not reached' | 'error'
+  /** The numbers of runs in which it was judged, reached and violated. */
+  readonly runs: number
+  readonly reached: number
+  readonly violated: number
+  readonly remark?: string
+}
+
 export interface CheckOutcome {
   /** `k8s/web.yaml: Deployment web (3 replicas), Service web` */
   readonly subject: string
@@ -124,4 +137,6 @@ export interface CheckOutcome {
   readonly margins: readonly Margin[]
   /** Parts of the manifests that no occasion tested, with the reason. */
   readonly untested: readonly string[]
+  /** Missing if the user has none. */
+  readonly invariants?: readonly InvariantOutcome[]
 }

@@ -5,6 +5,7 @@
 
 import { routeOf } from '../cluster/index.ts'
 import type { KubeObject } from '../objects/index.ts'
+import { listed } from '../report/index.ts'
 import { type EngineOutcome, type EngineTools, runCheck, type Shown } from './engine/engine.ts'
 import { remembering } from './engine/remembering.ts'
 import type { StaticGroup } from './engine/statics.ts'
@@ -12,6 +13,9 @@ import { staticFindings } from './findings/in-manifests.ts'
 import { FINDINGS, trialFinding } from './findings/index.ts'
 import type { Harm } from './findings/symptoms/symptom.ts'
 import { applyEdits } from './fixes/index.ts'
+import { type JudgedInvariants, withViolations } from './invariants/findings.ts'
+import { type InvariantRun, invariantRuns } from './invariants/runs.ts'
+import type { Invariant } from './invariants/tally.ts'
 import { OCCASIONS } from './occasions/index.ts'
 import type { Asking } from './occasions/occasion.ts'
 import { slowDependency } from './occasions/slow-dependency.ts'
@@ -37,6 +41,8 @@ export interface SetCheckOptions
   readonly today: string
   /** The manifests that run now, if the user gave them. */
   readonly before?: Pick<ManifestSet, 'manifests' | 'objects'>
+  /** The user's own invariants. The caller judges them in `invariantRuns`. Missing: it cannot load modules. */
+  readonly invariants?: readonly Invariant[]
   /** Called as soon as a finding is certain; its fix may follow later. */
   onFound?(finding: Pick<CheckFinding, 'id' | 'title' | 'places'>): void
   /** Called once a finding has its story, and its fix if there is one. */
@@ -50,6 +56,8 @@ export class SetCheck {
   readonly head: Pick<CheckOutcome, 'subject' | 'cluster'>
   /** By key of the finding, the run that shows it best. */
   readonly shown = new Map<string, Shown>()
+  /** The runs in which own invariants are to be judged, once `run` has ended. */
+  invariantRuns: readonly InvariantRun[] = []
   readonly #set: ManifestSet
   readonly #options: SetCheckOptions
   readonly #findings: CheckFinding[] = []
@@ -98,8 +106,19 @@ export class SetCheck {
         onOccasion?.(occasion)
       },
     })
-    this.#done = yield* remembering(check)
+    return yield* remembering(this.#withInvariantRuns(check))
+  }
+
+  *#withInvariantRuns(check: Asking<EngineOutcome>): Asking<EngineOutcome> {
+    const { invariants = [], isLate } = this.#options
+    this.#done = yield* check
+    if (invariants.length > 0) this.invariantRuns = yield* invariantRuns(this.subject, this.#done, isLate)
     return this.#done
+  }
+
+  /** True if seatrial.yaml accepts the finding for this object, such as `Deployment shop/web`. */
+  isAccepted(finding: string, object: string): boolean {
+    return acceptedBy(this.#options.settings, finding, object, this.#options.today) !== undefined
   }
 
   /** Adds what a run showed: one of this check, or one of an earlier check that was tried again. */
@@ -116,18 +135,38 @@ export class SetCheck {
   }
 
   /** Everything that was found, with what the manifests show without a trial. Called once, at the end. */
-  outcome(): CheckOutcome {
+  outcome(judged?: JudgedInvariants): CheckOutcome {
     const shown = inOrder(this.#findings, FINDINGS)
     const findings = agreeing(withStatics(shown, this.#done?.statics ?? this.#statics, this.#set), this.#set)
     this.#findings.splice(0, this.#findings.length, ...findings.map((finding) => this.#withAcceptance(finding)))
     const { leftOut } = this.#done ?? {}
-    return {
+    const outcome: CheckOutcome = {
       ...this.head,
       occasions: this.#done?.occasions ?? inOrder(this.#occasions, OCCASIONS),
       findings: inOrderOfHarm(this.#findings),
       margins: this.#done?.margins ?? [],
       untested: [...untestedOf(this.#set, this.subject), ...(leftOut === undefined ? [] : [`${leftOut}: ${NO_TIME}`])],
     }
+    return judged === undefined ? this.#withoutInvariants(outcome) : this.#withInvariants(outcome, judged)
+  }
+
+  /** Violations come first: the user has asked for them by name. */
+  #withInvariants(outcome: CheckOutcome, { invariants, findings, untested }: JudgedInvariants): CheckOutcome {
+    return {
+      ...outcome,
+      occasions: withViolations(outcome.occasions, findings),
+      findings: [...findings.map((finding) => this.#withAcceptance(finding)), ...outcome.findings],
+      untested: [...outcome.untested, ...untested],
+      invariants,
+    }
+  }
+
+  #withoutInvariants(outcome: CheckOutcome): CheckOutcome {
+    const { invariants, settings } = this.#options
+    const names = invariants?.map(({ id }) => id) ?? settings.invariants ?? []
+    if (names.length === 0) return outcome
+    const why = invariants === undefined ? 'a page cannot load modules; "seatrial check" judges them' : 'interrupted'
+    return { ...outcome, untested: [...outcome.untested, `own invariants (${listed(names)}) were not judged: ${why}`] }
   }
 
   #onHarm(harm: Harm, told: Set<string>): void {

@@ -215,6 +215,19 @@ const LINES: Readonly<
       ...{ accepted: count, assumed: texts, notTested: texts },
     },
   },
+  invariant: {
+    title: 'The verdict on an own invariant, with the runs that judged, reached and violated it (check, operator).',
+    members: {
+      id: text,
+      claim: text,
+      verdict: { enum: ['held', 'violated', 'not reached', 'error'] },
+      runs: count,
+      reached: count,
+      violated: count,
+      remark: text,
+    },
+    optional: ['remark'],
+  },
   margin: { title: 'A margin of the manifests (check).', members: { object: text, text } },
   catalogue: {
     title: 'The explanation of a finding of check (explain).',

@@ -1,4 +1,6 @@
 /** The messages between workers and their parent. Plain data, since they cross threads and processes. */
+import type { JudgedRun } from '../check/invariants/judge-run.ts'
+import type { ShrunkViolation } from '../check/invariants/shrink.ts'
 import type { Observed, ObserveOptions } from '../check/observe/observe.ts'
 import type { KubeObject } from '../objects/index.ts'
 import type { Explanation, ExportFormat, LifeLine, ObjectName, StoryLine } from '../report/index.ts'
@@ -75,13 +77,35 @@ export interface ObserveJob {
   readonly options: ObserveOptions
 }
 
+/** Judges the own invariants that a run of `check` names, and goes on after a violation. */
+export interface InvariantsJob {
+  readonly kind: 'invariants'
+  readonly scenario: Scenario
+}
+
+/** Shrinks a run of `check` that violates an own invariant, and makes its story. */
+export interface ShrinkViolationJob {
+  readonly kind: 'shrink-violation'
+  readonly scenario: Scenario
+  readonly maximumExecutions: number
+}
+
 /** Records a trial for an HTML page, and beside it one that passes. */
 export interface RecordJob {
   readonly kind: 'record'
   readonly request: PageRecordingRequest
 }
 
-export type Job = HelloJob | TrialsJob | ScenarioJob | ShrinkJob | ExplainJob | ObserveJob | RecordJob
+export type Job =
+  | HelloJob
+  | TrialsJob
+  | ScenarioJob
+  | ShrinkJob
+  | ExplainJob
+  | ObserveJob
+  | InvariantsJob
+  | ShrinkViolationJob
+  | RecordJob
 
 export interface TrialNews {
   readonly kind: 'trial'
@@ -145,6 +169,8 @@ export interface Answers {
   readonly shrink: ShrinkAnswer
   readonly explain: ExplainAnswer
   readonly observe: Observed
+  readonly invariants: JudgedRun
+  readonly 'shrink-violation': ShrunkViolation
   readonly record: PageRecording
 }
 

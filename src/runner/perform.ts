@@ -1,5 +1,8 @@
 /** Performs the jobs of a worker. This part knows trials, but not threads. */
+
 import fc, { type Arbitrary } from 'fast-check'
+import { judgeRun } from '../check/invariants/judge-run.ts'
+import { shrinkViolation } from '../check/invariants/shrink.ts'
 import { observe } from '../check/observe/observe.ts'
 import { EPOCH_UNIX_MICROS, type Kernel } from '../kernel/index.ts'
 import { type KubeObject, RESOURCES, type Resource } from '../objects/index.ts'
@@ -71,6 +74,14 @@ export function perform(job: Job, around: Surroundings): Answers[keyof Answers] 
     case 'observe':
       around.beat()
       return observe(job.scenario, around.registry, job.options)
+    case 'invariants':
+      around.beat()
+      return judgeRun(job.scenario, around.registry, { onActivity: around.onActivity })
+    case 'shrink-violation': {
+      const run: RunTrial = (scenario, options) => timed(scenario, around, undefined, options).result
+      const limits = { maximumExecutions: job.maximumExecutions, isInterrupted: () => around.isStopped() }
+      return shrinkViolation(job.scenario, around.registry, run, limits)
+    }
     case 'record':
       return recordForPage(job.request, around.registry, (scenario, options) => {
         around.beat()

@@ -2,12 +2,14 @@
  * The runs of `seatrial check` as trials of a test: the same occasions, numbers and rules, so both come to the same verdict. A run is
  * observed first. Only one that shows a finding has to be run as a trial.
  */
+
 import fc, { type Arbitrary } from 'fast-check'
 import { scenarioOf } from '../check/engine/as-trial.ts'
 import { comeUp, runOf } from '../check/engine/runs.ts'
 import { settled } from '../check/engine/settled.ts'
 import { harmOf } from '../check/findings/judge.ts'
 import type { Look } from '../check/findings/symptoms/symptom.ts'
+import { SETTLE_MICROS } from '../check/invariants/runs.ts'
 import { observe } from '../check/observe/observe.ts'
 import { COMES_UP } from '../check/occasions/comes-up.ts'
 import { moderateFaults } from '../check/occasions/faults.ts'
@@ -51,9 +53,6 @@ export interface OccasionRun {
   /** Fails as the run did. Missing if there was nothing to run. */
   readonly scenario?: Scenario
 }
-
-/** Longer than anything in the cluster waits for; the trial ends as soon as it is at rest. */
-const SETTLE_MICROS = 18 * MINUTE
 
 /** The occasions that a check tries for these objects. */
 function usualFor(subject: CheckSubject): readonly Occasion[] {

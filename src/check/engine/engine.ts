@@ -71,6 +71,8 @@ export interface EngineTools extends Pick<RemedyTools, 'applyEdits'> {
 
 export interface EngineOutcome {
   readonly start: Start
+  /** The part of the subject that came up. Missing if nothing did. */
+  readonly up?: CheckSubject
   readonly occasions: readonly OccasionOutcome[]
   readonly shown: readonly Shown[]
   readonly statics: readonly StaticGroup[]
@@ -129,6 +131,7 @@ function* checked(whole: CheckSubject, tools: EngineTools, time: TimeBox): Askin
   ])
   return {
     start,
+    up,
     occasions: [begun, ...tried.map(({ outcome }) => outcome)],
     shown,
     statics,

@@ -2,8 +2,11 @@
  * The whole answer of a check in one short line of JSON, the last one of `--json`: what to change and where, for programs and coding
  * agents that do not need the trials.
  */
+
 import { counted } from '../../report/index.ts'
 import { findingById } from '../findings/index.ts'
+import { describeInvariant } from '../invariants/findings.ts'
+import { invariantText, isUntested } from '../invariants/text.ts'
 import type { CheckFinding, CheckOutcome, SourcePlace } from '../outcome.ts'
 import type { Complaint } from '../reading/manifest.ts'
 import type { Description } from './reported.ts'
@@ -40,16 +43,17 @@ export function answerLine({ status, outcomes, complaints, refusal, describe = f
         ? []
         : [{ place: refusal.where ?? '', what: refusal.what, ...(refusal.mend && { fix: refusal.mend }) }]),
     ],
-    findings: open.map((finding) => answerTo(finding, describe)),
+    findings: open.map((finding) => answerTo(finding, (id) => describe(id) ?? describeInvariant(id, outcomes))),
     accepted: findings.length - open.length,
     assumed: [...new Set(outcomes.map(({ cluster }) => cluster))],
     notTested: [
       ...new Set(
-        outcomes.flatMap(({ occasions, untested }) => [
+        outcomes.flatMap(({ occasions, untested, invariants = [] }) => [
           ...occasions.flatMap(({ title, verdict, remark = '' }) =>
             verdict === 'not tested' ? [`${title}: ${remark}`] : [],
           ),
           ...untested,
+          ...invariants.filter(isUntested).map(invariantText),
         ]),
       ),
     ],

@@ -1,6 +1,8 @@
 /** Writes a check as a JUnit file: a test case for each occasion, and one for findings from the manifests alone. */
+
 import { type TestCase, testSuiteXml } from '../../report/junit.ts'
 import { visible } from '../../report/visible-text.ts'
+import { invariantVerdict } from '../invariants/text.ts'
 import type { CheckFinding, CheckOutcome } from '../outcome.ts'
 import { printFinding } from './print/findings.ts'
 import { type ReportedCheck, refusalsIn } from './reported.ts'
@@ -17,7 +19,8 @@ export function checkJunit({ sets, wallMicros }: ReportedCheck): string {
   return testSuiteXml({ name: 'seatrial check', wallMicros, cases })
 }
 
-function casesOf({ occasions, findings }: CheckOutcome, refusals: readonly CheckFinding[]): TestCase[] {
+function casesOf(outcome: CheckOutcome, refusals: readonly CheckFinding[]): TestCase[] {
+  const { occasions, findings } = outcome
   const open = findings.filter(({ accepted }) => accepted === undefined)
   const seen = occasions.map(({ id, title, verdict, remark }): TestCase => {
     const shown = open.filter((finding) => finding.occasions.includes(id))
@@ -30,7 +33,24 @@ function casesOf({ occasions, findings }: CheckOutcome, refusals: readonly Check
   })
   const still = [...refusals, ...open.filter((finding) => finding.occasions.length === 0)]
   const manifests: TestCase = { classname: 'seatrial.check', name: MANIFESTS, outcome: 'passed' }
-  return [still.length > 0 ? failed(MANIFESTS, still) : manifests, ...seen]
+  return [
+    still.length > 0 ? failed(MANIFESTS, still) : manifests,
+    ...seen,
+    ...invariantCases(outcome, 'seatrial.check'),
+  ]
+}
+
+/** A test case for each own invariant. An accepted violation passes. */
+export function invariantCases({ invariants = [], findings }: CheckOutcome, classname: string): TestCase[] {
+  return invariants.map((invariant) => {
+    const { id, verdict } = invariant
+    const one = { classname, name: `invariant ${id}` }
+    const message = visible(invariantVerdict(invariant))
+    if (verdict === 'error') return { ...one, outcome: 'error', type: id, message }
+    if (verdict === 'not reached') return { ...one, outcome: 'skipped', message }
+    const open = findings.filter((finding) => finding.id === id && finding.accepted === undefined)
+    return open.length === 0 ? { ...one, outcome: 'passed' } : { ...failed(one.name, open), classname }
+  })
 }
 
 const MANIFESTS = 'the manifests by themselves'

@@ -2,12 +2,14 @@
  * Writes a check as a page in Markdown, for the summary of a job: what was tried, each cause with its place and its fix, the
  * limits, what was not tested.
  */
+
 import { counted, lossesText, moment, silenceText } from '../../report/index.ts'
 import { codeBlock, codeSpan, markdownText, pageOf } from '../../report/markdown.ts'
 import type { FilePlace } from '../../report/sarif.ts'
 import { visible } from '../../report/visible-text.ts'
 import { remarksOn } from '../fixes/fix-text.ts'
-import type { CheckOutcome, Fix, OccasionOutcome, SourcePlace } from '../outcome.ts'
+import { invariantText, isUntested } from '../invariants/text.ts'
+import type { CheckOutcome, Fix, InvariantOutcome, OccasionOutcome, SourcePlace } from '../outcome.ts'
 import { isOpen, othersOf, type ReportedCheck, type ReportedFinding, reportedFindings } from './reported.ts'
 
 export interface PageOptions {
@@ -25,9 +27,12 @@ export function checkPage(
   const findings = reportedFindings(check)
   const open = findings.filter(isOpen)
   const outcomes = check.sets.map(({ outcome }) => outcome)
-  const isPartly = outcomes.some(
-    ({ occasions, untested }) => untested.length > 0 || occasions.some(({ verdict }) => verdict === 'not tested'),
-  )
+  const invariants = outcomes.flatMap((outcome) => outcome.invariants ?? [])
+  const isPartly =
+    invariants.some(isUntested) ||
+    outcomes.some(
+      ({ occasions, untested }) => untested.length > 0 || occasions.some(({ verdict }) => verdict === 'not tested'),
+    )
   const mark = open.length > 0 ? '❌' : isPartly ? '⚠️' : '✅'
   const result =
     open.length > 0 ? counted(open.length, 'finding') : `nothing found${isPartly ? ', not everything tested' : ''}`
@@ -42,7 +47,8 @@ export function checkPage(
     [
       [`## ${mark} seatrial ${command}: ${result}`, ''],
       ...outcomes.map((outcome) => overviewOf(outcome, command)),
-      ...open.map((one, index) => findingOf(one, index + 1, linked)),
+      ...open.map((one, index) => findingOf(one, index + 1, linked, invariants)),
+      ...listUnder('Invariants', invariants.map(invariantText)),
       ...listUnder(
         'Margins',
         outcomes.flatMap(({ margins }) => margins.map(({ object, text }) => `${object} ${text}`)),
@@ -77,12 +83,18 @@ function rowOf(outcome: OccasionOutcome): string {
   return `| ${[markdownText(visible(title)), MARKS[verdict], ...cells].join(' | ')} |`
 }
 
-function findingOf({ finding }: ReportedFinding, number: number, linked: (place: SourcePlace) => string): string[] {
+function findingOf(
+  { finding }: ReportedFinding,
+  number: number,
+  linked: (place: SourcePlace) => string,
+  invariants: readonly InvariantOutcome[],
+): string[] {
   const { id, title, places, explanation, story, fix, replay } = finding
   const [first] = places
   const others = othersOf(finding, (place) => `${markdownText(visible(place.object))} (${linked(place)})`)
   const steps = story.map(({ atMicros, text }) => visible(`${moment(atMicros).padStart(9)}  ${text}`))
-  const commands = [`npx seatrial explain ${id}`, ...(replay === undefined ? [] : [replay.command])]
+  const explain = invariants.some((own) => own.id === id) ? [] : [`npx seatrial explain ${id}`]
+  const commands = [...explain, ...(replay === undefined ? [] : [replay.command])]
   return [
     `### ${number}. ${markdownText(visible(title))}`,
     '',
@@ -92,8 +104,7 @@ function findingOf({ finding }: ReportedFinding, number: number, linked: (place:
     ...(others === '' ? [] : [others, '']),
     ...(steps.length === 0 ? [] : [...codeBlock('text', steps), '']),
     ...(fix === undefined ? [] : fixOf(fix)),
-    `More: ${commands.map((command) => codeSpan(visible(command))).join(', ')}`,
-    '',
+    ...(commands.length === 0 ? [] : [`More: ${commands.map((command) => codeSpan(visible(command))).join(', ')}`, '']),
   ]
 }
 

@@ -2,6 +2,7 @@
  * Keeps the corpus up to date after a check: adds a scenario for each finding that a trial shows, and removes those of findings
  * that are gone.
  */
+
 import { join, relative } from 'node:path'
 import { beginOf, scenarioOf } from '../../check/engine/as-trial.ts'
 import type { Shown } from '../../check/engine/engine.ts'
@@ -17,14 +18,21 @@ import type { WorkloadStep } from '../../cluster/index.ts'
 import { corpusFolder } from '../../runner/disk/files.ts'
 import { prepareFolder } from '../../runner/disk/findings-folder.ts'
 import { STANDARD_INPUT } from '../../runner/input/gather.ts'
+import { type OwnModules, propertiesFlags } from '../../runner/own-modules.ts'
 import type { Session } from '../../runner/session.ts'
-import { type CheckEntry, earlierCheckFindings, keepCheckFinding, retire } from '../../trial/campaign/check-entries.ts'
-import { aboutOf, type Scenario, UserError, withMoreTime } from '../../trial/index.ts'
+import {
+  type AboutCheck,
+  type CheckEntry,
+  earlierCheckFindings,
+  keepCheckFinding,
+  retire,
+} from '../../trial/campaign/check-entries.ts'
+import { aboutOf, type Scenario, type TrialResult, UserError, withMoreTime } from '../../trial/index.ts'
 
 /** So much of a hash is typed; `replay` lists those that begin alike. */
 const HASH_SHOWN = 6
 
-function folderOf(session: Session) {
+export function folderOf(session: Session) {
   const path = join(session.dir, 'corpus')
   return corpusFolder(path, relative(session.io.folder, path))
 }
@@ -40,10 +48,20 @@ export async function kept(
   if (worst === undefined) return finding
   const scenario = scenarioOf(worst, worst.cause)
   const { result } = await session.pool.run({ kind: 'scenario', scenario })
-  if (result.verdict !== 'failed') return finding
   const check = { finding: finding.id, object: worst.object, manifests: paths }
+  return withReplay(session, finding, { scenario, result }, { check })
+}
+
+/** Keeps the scenario of a finding, and adds the command that replays it. */
+export function withReplay(
+  session: Session,
+  finding: CheckFinding,
+  { scenario, result }: { readonly scenario: Scenario; readonly result: TrialResult },
+  about: Pick<AboutCheck, 'check'> & OwnModules,
+): CheckFinding {
+  if (result.verdict !== 'failed') return finding
   const replay: Replay = {
-    command: `npx seatrial replay ${result.scenarioId.slice(0, HASH_SHOWN)}`,
+    command: `npx seatrial replay ${result.scenarioId.slice(0, HASH_SHOWN)}${propertiesFlags(about)}`,
     scenarioId: result.scenarioId,
     traceHash: result.traceHash,
     faults: scenario.faults.length,
@@ -51,13 +69,36 @@ export async function kept(
   }
   try {
     prepareFolder(session.dir)
-    const scenarioFile = keepCheckFinding(folderOf(session), scenario, { ...aboutOf(result), check })
+    const scenarioFile = keepCheckFinding(folderOf(session), scenario, { ...aboutOf(result), ...about })
     return { ...finding, replay: { ...replay, scenarioFile } }
   } catch (error) {
     if (!(error instanceof UserError)) throw error
     session.io.err(`not kept: ${finding.id}: ${error.message}\n`)
     return finding
   }
+}
+
+/** The kept findings of earlier checks of these files. */
+export function entriesOf(session: Session, paths: readonly string[]): CheckEntry[] {
+  // Standard input may hold different manifests each time.
+  if (paths.includes(STANDARD_INPUT)) return []
+  const { entries } = earlierCheckFindings(folderOf(session))
+  return entries.filter(({ about }) => about.check.manifests.join('\n') === paths.join('\n'))
+}
+
+/** True for the violation of an own invariant. The property of a built-in finding has another id than the finding. */
+export function isOfInvariant({ scenario, about }: CheckEntry): boolean {
+  return scenario.properties.includes(about.check.finding)
+}
+
+/** A line for each kept violation whose invariant this session has not loaded. */
+export function unloadedInvariants(session: Session, paths: readonly string[]): string[] {
+  return entriesOf(session, paths)
+    .filter((entry) => isOfInvariant(entry) && !session.own.includes(entry.about.check.finding))
+    .map(
+      ({ about, file }) =>
+        `the kept violation of ${about.check.finding}: add${propertiesFlags(about)}, or delete ${file}`,
+    )
 }
 
 export interface Earlier {
@@ -74,17 +115,13 @@ export async function lookAgain(
   paths: readonly string[],
   found: readonly Shown[],
 ): Promise<Earlier> {
-  // Standard input may hold different manifests each time.
-  if (paths.includes(STANDARD_INPUT)) return { still: [], gone: [] }
   const folder = folderOf(session)
   const isKnown = ({ about }: CheckEntry) =>
     found.some(
       ({ finding, harms }) =>
         finding.id === about.check.finding && harms.some(({ object }) => object === about.check.object),
     )
-  const entries = earlierCheckFindings(folder).entries.filter(
-    (entry) => entry.about.check.manifests.join('\n') === paths.join('\n') && !isKnown(entry),
-  )
+  const entries = entriesOf(session, paths).filter((entry) => !isOfInvariant(entry) && !isKnown(entry))
   const still: Shown[] = []
   const gone: string[] = []
   for (const entry of entries) {
@@ -101,7 +138,7 @@ export async function lookAgain(
 }
 
 /** The kept run with the current manifests. */
-function renewed(subject: CheckSubject, { scenario: old }: CheckEntry): Scenario | undefined {
+export function renewed(subject: CheckSubject, { scenario: old }: CheckEntry): Scenario | undefined {
   const { objects, before, topology, programs } = subject
   const kept = { ...withMoreTime(old), topology, programs, properties: [], settleMicros: 0 }
   if (occasionIn(old) !== upgrade.id) return scenarioWith(kept, objects)

@@ -1,6 +1,8 @@
 /** Checks the manifests of one cluster with the workers of a session, and keeps what was found for later. */
+
 import { trialResultOf } from '../../check/engine/as-trial.ts'
 import type { Run, Shown } from '../../check/engine/engine.ts'
+import type { ShrunkViolation } from '../../check/invariants/shrink.ts'
 import type { CheckFinding, CheckOutcome } from '../../check/outcome.ts'
 import type { ManifestSet } from '../../check/reading/manifest.ts'
 import { SetCheck, type SetCheckOptions } from '../../check/set-check.ts'
@@ -10,11 +12,14 @@ import { rememberChecked } from '../../runner/disk/remembered.ts'
 import type { Session } from '../../runner/session.ts'
 import { Campaign, type CampaignSummary } from '../../trial/index.ts'
 import { drive } from './drive.ts'
-import { kept, lookAgain } from './keep.ts'
+import { checkInvariants } from './invariants.ts'
+import { kept, lookAgain, unloadedInvariants } from './keep.ts'
+import type { OwnInvariant } from './own-invariants.ts'
 import type { CheckProgress } from './progress.ts'
 
 export interface SetOptions extends Omit<SetCheckOptions, 'onRun' | 'onPlan' | 'onOccasion' | 'onFound' | 'onFinding'> {
   readonly progress: CheckProgress
+  readonly invariants?: readonly OwnInvariant[]
   /** Only to compare with another check: nothing is kept or looked up in the corpus. It is the title of the progress. */
   readonly aside?: string
   /** The files as they were named: findings of earlier checks of them are tried again. */
@@ -30,6 +35,8 @@ export interface SetOutcome {
   readonly summary: CampaignSummary
   /** By id of the finding, the run that shows it best. */
   readonly shown: ReadonlyMap<string, Shown>
+  /** By id of an own invariant, the run that violates it. */
+  readonly violations: ReadonlyMap<string, ShrunkViolation>
   readonly interrupted: boolean
   /** Findings of earlier checks that are gone: `only-one-pod of Deployment/shop/web`. */
   readonly gone: readonly string[]
@@ -73,8 +80,17 @@ export async function checkSet(session: Session, set: ManifestSet, options: SetO
       : { still: [], gone: [] }
   for (const one of earlier.still) check.add(one)
   await Promise.all(keeping)
+  const judged = check.invariantRuns.length === 0 ? undefined : await checkInvariants(session, check, set, options)
+  const outcome = check.outcome(judged)
+  const unloaded = aside === undefined ? unloadedInvariants(session, paths) : []
   return {
-    ...{ set, subject, outcome: check.outcome(), summary: campaign.summary(), shown },
-    ...{ interrupted: !isWhole, gone: earlier.gone },
+    set,
+    subject,
+    outcome: { ...outcome, untested: [...outcome.untested, ...unloaded] },
+    summary: campaign.summary(),
+    shown,
+    violations: judged?.shrunk ?? new Map(),
+    interrupted: !isWhole || judged?.isInterrupted === true,
+    gone: [...earlier.gone, ...(judged?.gone ?? [])],
   }
 }

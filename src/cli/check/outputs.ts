@@ -2,9 +2,11 @@
  * Writes the outputs of a check for continuous integration: JUnit, SARIF, GitLab's code quality report, a page in Markdown,
  * annotations.
  */
+
 import { readdirSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { findingById } from '../../check/findings/index.ts'
+import { describeInvariant } from '../../check/invariants/findings.ts'
 import type { CheckOutcome } from '../../check/outcome.ts'
 import { lenientText } from '../../check/reading/decode.ts'
 import { KUSTOMIZATION } from '../../check/reading/kustomization.ts'
@@ -49,7 +51,12 @@ export function writeCheckOutputs(
     release: packageVersion(),
     wallMicros,
     sets: [...outcomes, ...unchecked.map((set) => ({ set, outcome: nothingOf(set) }))],
-    describe: findingById,
+    describe: (id) =>
+      findingById(id) ??
+      describeInvariant(
+        id,
+        outcomes.map(({ outcome }) => outcome),
+      ),
     playground: playgroundAddress(),
     locate: locator(io.folder),
   }

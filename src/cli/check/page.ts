@@ -1,10 +1,14 @@
 /** The HTML page of a check: occasions and margins of each cluster, and each finding with its recording. */
+import type { ShrunkViolation } from '../../check/invariants/shrink.ts'
+import { invariantText } from '../../check/invariants/text.ts'
 import { findingKey } from '../../check/outcome.ts'
 import { findingStory, recordingRequestOf } from '../../check/report/index.ts'
 import type { CheckPart } from '../../report/page/format.ts'
+import type { PageRecordingRequest } from '../../report/page/record.ts'
 import type { RecordedStory } from '../../report/page/story.ts'
 import { playgroundAddress } from '../../runner/disk/version.ts'
 import type { Session } from '../../runner/session.ts'
+import { TAIL_MICROS } from '../../trial/index.ts'
 import { CHECK_PAGE_BYTES_MAXIMUM, writePage } from '../page.ts'
 import { startProgress } from '../terminal/progress.ts'
 import type { SetOutcome } from './one-set.ts'
@@ -32,7 +36,7 @@ export async function writeCheckPage(session: Session, file: string, outcomes: r
 
 function storiesOf(
   session: Session,
-  { outcome, shown, subject }: SetOutcome,
+  { outcome, shown, violations, subject }: SetOutcome,
   first: number,
   onDone: (done: number) => void,
 ): Promise<RecordedStory[]> {
@@ -41,7 +45,7 @@ function storiesOf(
     outcome.findings.map(async (finding, index) => {
       const id = `finding-${first + index + 1}`
       const seen = shown.get(findingKey(finding))
-      const request = seen === undefined ? undefined : recordingRequestOf(seen, subject)
+      const request = seen === undefined ? requestFor(violations.get(finding.id)) : recordingRequestOf(seen, subject)
       const recording = request === undefined ? undefined : await session.pool.run({ kind: 'record', request })
       onDone(++done)
       return findingStory({
@@ -53,8 +57,14 @@ function storiesOf(
   )
 }
 
+function requestFor(shrunk: ShrunkViolation | undefined): PageRecordingRequest | undefined {
+  const violatedAt = shrunk?.result.violation?.atMicros
+  if (shrunk === undefined || violatedAt === undefined) return undefined
+  return { scenario: shrunk.scenario, untilMicros: violatedAt + TAIL_MICROS, violatedAt }
+}
+
 function partOf({ outcome }: SetOutcome, first: number): CheckPart {
-  const { subject, cluster, occasions, margins, untested, findings } = outcome
+  const { subject, cluster, occasions, margins, untested, findings, invariants } = outcome
   return {
     subject,
     cluster,
@@ -65,6 +75,7 @@ function partOf({ outcome }: SetOutcome, first: number): CheckPart {
     })),
     margins,
     untested,
+    ...(invariants === undefined ? {} : { invariants: invariants.map(invariantText) }),
     stories: findings.map((_, index) => first + index),
   }
 }

@@ -55,6 +55,7 @@ export class CheckPrinter {
     if (this.#isJson) {
       for (const finding of outcome.findings) this.#io.out(`${checkLine(finding)}\n`)
       for (const occasion of outcome.occasions) this.#line({ type: 'occasion', ...occasion })
+      for (const invariant of outcome.invariants ?? []) this.#line({ type: 'invariant', ...invariant })
       for (const margin of outcome.margins) this.#line({ type: 'margin', ...margin })
       this.#io.out(`${summaryLine(summary, wallMicros)}\n`)
     } else this.#io.out(`${printBody(outcome, { width: this.#width, all: this.#isFull })}\n`)

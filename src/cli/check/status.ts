@@ -1,12 +1,13 @@
 /** The exit status of `seatrial check`. */
+import { isUntested } from '../../check/invariants/text.ts'
 import type { ManifestSet } from '../../check/reading/manifest.ts'
 import { INTERRUPTED_STATUS } from '../campaign/run.ts'
 import type { CheckFlags } from './flags.ts'
 import type { SetOutcome } from './one-set.ts'
 
 export const REFUSED_STATUS = 2
-/** Seatrial itself erred. */
-const BROKEN_STATUS = 3
+/** Seatrial itself erred, or an own invariant threw or hung. */
+export const BROKEN_STATUS = 3
 
 /** Unreadable or rejected manifests outrank findings, since they may hide more. */
 export function statusOf(
@@ -15,6 +16,8 @@ export function statusOf(
   flags: Pick<CheckFlags, 'acceptAll' | 'strict'>,
 ): number {
   if (sets.some(({ complaints }) => complaints.some(({ severity }) => severity === 'error'))) return REFUSED_STATUS
+  const invariants = outcomes.flatMap(({ outcome }) => outcome.invariants ?? [])
+  if (invariants.some(({ verdict }) => verdict === 'error')) return BROKEN_STATUS
   const findings = outcomes.flatMap(({ outcome }) => outcome.findings)
   const isOpen = findings.some(({ id, accepted }) => accepted === undefined && (id !== '' || flags.acceptAll !== true))
   if (isOpen && flags.acceptAll !== true) return 1
@@ -26,5 +29,5 @@ export function statusOf(
       outcome.untested.length > 0 ||
       outcome.occasions.some(({ verdict }) => verdict === 'not tested'),
   )
-  return flags.strict === true && isPartly ? 1 : 0
+  return flags.strict === true && (isPartly || invariants.some(isUntested)) ? 1 : 0
 }

@@ -40,6 +40,8 @@ export interface CheckPart {
   }[]
   readonly margins: readonly { readonly object: string; readonly text: string }[]
   readonly untested: readonly string[]
+  /** A line for each of the user's own invariants. */
+  readonly invariants?: readonly string[]
   /** Indexes in `stories`. */
   readonly stories: readonly number[]
 }

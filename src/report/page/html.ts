@@ -80,7 +80,7 @@ function bodyOf({ title, release, checks, campaign, stories }: PageData): string
 }
 
 function checkPart(
-  { subject, cluster, occasions, margins, untested, stories }: CheckPart,
+  { subject, cluster, occasions, margins, untested, invariants = [], stories }: CheckPart,
   all: readonly Story[],
 ): string[] {
   const rows = occasions.map((occasion) => [
@@ -98,6 +98,7 @@ function checkPart(
     `<p>${text(subject)}</p>`,
     `<p>Cluster: ${text(cluster)}</p>`,
     ...tableOf(['Occasion', 'Verdict', 'Requests lost', 'Longest silence', ''], rows),
+    ...listOf('Invariants', invariants.map(text)),
     ...listOf(
       'Margins',
       margins.map((margin) => `${text(margin.object)}: ${text(margin.text)}`),

@@ -62,6 +62,7 @@ const check = shape<CheckPart>({
   ),
   margins: list(shape({ object: text, text })),
   untested: texts,
+  'invariants?': texts,
   stories: list(whole, 'Places in the stories of the page.'),
 })
 

@@ -1,7 +1,9 @@
 /** The whole report of a check as text: what was assumed, the overview, each cause once, the margins, what was not tested. */
+
 import wrapAnsi from 'wrap-ansi'
 import { counted } from '../../../report/index.ts'
 import { dataDoesNotLast } from '../../findings/data-does-not-last.ts'
+import { invariantText } from '../../invariants/text.ts'
 import type { CheckFinding, CheckOutcome, Margin } from '../../outcome.ts'
 import { printFinding, printFindingShort, WHOLE_FINDINGS } from './findings.ts'
 import { printOverview } from './overview.ts'
@@ -25,7 +27,8 @@ export function printHead(
 }
 
 /** Everything below the head. */
-export function printBody({ occasions, findings, margins, untested }: CheckOutcome, options: PrintOptions): string {
+export function printBody(outcome: CheckOutcome, options: PrintOptions): string {
+  const { occasions, findings, margins, untested, invariants = [] } = outcome
   const { width, all = false } = options
   const open = findings.filter(({ accepted }) => accepted === undefined)
   const accepted = findings.length - open.length
@@ -39,6 +42,7 @@ export function printBody({ occasions, findings, margins, untested }: CheckOutco
       [...rest.map((one, index) => printFindingShort(one, WHOLE_FINDINGS + index + 1)), 'In full: --all'].join('\n'),
     )
   if (accepted > 0 && !all) parts.push(`${counted(accepted, 'finding')} accepted in seatrial.yaml; --all shows them.`)
+  if (invariants.length > 0) parts.push(listUnder('INVARIANTS', invariants.map(invariantText), width))
   if (margins.length > 0) parts.push(listUnder('MARGINS', marginLines(margins), width))
   if (untested.length > 0) parts.push(listUnder('NOT TESTED', untested, width))
   return parts.join('\n\n')

@@ -1,0 +1,150 @@
+/** Own invariants in `seatrial check`: judges them in the runs of all occasions, and makes a finding of each that is violated. */
+import { type JudgedInvariants, violationTitle } from '../../check/invariants/findings.ts'
+import type { ObjectViolation } from '../../check/invariants/judge-run.ts'
+import { type InvariantRun, SETTLE_MICROS } from '../../check/invariants/runs.ts'
+import type { ShrunkViolation } from '../../check/invariants/shrink.ts'
+import { InvariantTally } from '../../check/invariants/tally.ts'
+import { CLUSTER } from '../../check/invariants/violated-object.ts'
+import { occasionIn } from '../../check/occasions/index.ts'
+import type { CheckFinding, SourcePlace } from '../../check/outcome.ts'
+import type { ManifestSet } from '../../check/reading/manifest.ts'
+import { placeOf } from '../../check/report/findings.ts'
+import type { SetCheck } from '../../check/set-check.ts'
+import { counted } from '../../report/index.ts'
+import { ownModuleOf } from '../../runner/own-modules.ts'
+import type { Session } from '../../runner/session.ts'
+import { retire } from '../../trial/campaign/check-entries.ts'
+import { type Judging, judgeRuns, type RunResult } from './invariant-runs.ts'
+import { entriesOf, folderOf, isOfInvariant, renewed, withReplay } from './keep.ts'
+import type { SetOptions } from './one-set.ts'
+import type { OwnInvariant } from './own-invariants.ts'
+
+export interface CheckedInvariants extends JudgedInvariants {
+  /** By id of the invariant, the run of its story. */
+  readonly shrunk: ReadonlyMap<string, ShrunkViolation>
+  /** Violations of earlier checks that are gone: `two-zones of Deployment/shop/web`. */
+  readonly gone: readonly string[]
+  readonly isInterrupted: boolean
+}
+
+/** A run of an occasion has a few steps and faults, so shrinking seldom needs this many. */
+const SHRINK_EXECUTIONS = 100
+
+export async function checkInvariants(
+  session: Session,
+  check: SetCheck,
+  set: ManifestSet,
+  options: SetOptions,
+): Promise<CheckedInvariants> {
+  const { invariants = [], progress, aside, isLate = () => false } = options
+  let isInterrupted = false
+  const release = session.io.onInterrupt(() => {
+    isInterrupted = true
+    session.pool.stopSoon()
+  })
+  const tally = new InvariantTally(invariants)
+  const judging = { session, tally, isLate, isInterrupted: () => isInterrupted, onRun: () => progress.run() }
+  progress.begin('judging invariants')
+  try {
+    const results = await judgeRuns(check.invariantRuns, judging)
+    const gone = aside === undefined ? await judgeKept(check, options.paths, results, judging) : []
+    const shrunk = new Map<string, ShrunkViolation>()
+    const findings = await Promise.all(
+      invariants.map(async (invariant) => {
+        const found = violationsOf(invariant, results, (object) => placeIn(set, invariant, object), check)
+        if (found === undefined) return []
+        const { finding, scenario, object } = found
+        if (aside !== undefined) return finding
+        progress.found(finding)
+        const maximumExecutions = isLate() ? 0 : SHRINK_EXECUTIONS
+        const smallest = await session.pool.run({ kind: 'shrink-violation', scenario, maximumExecutions })
+        shrunk.set(invariant.id, smallest)
+        const { result, story } = smallest
+        const explanation = `${result.violation?.message ?? finding.explanation}.${found.remark}`
+        const about = { check: { finding: invariant.id, object, manifests: options.paths }, ...ownModuleOf(session) }
+        return withReplay(session, { ...finding, explanation, story }, smallest, about)
+      }),
+    )
+    const untested = unjudgedIn(results)
+    return { invariants: tally.outcomes(), findings: findings.flat(), untested, shrunk, gone, isInterrupted }
+  } finally {
+    progress.end()
+    release()
+  }
+}
+
+/** The finding of an invariant without its story, and the run to make the story of. Undefined if it was not violated. */
+function violationsOf(
+  invariant: OwnInvariant,
+  results: readonly RunResult[],
+  placeFor: (object: string) => SourcePlace,
+  check: SetCheck,
+) {
+  const { id } = invariant
+  const all = results.flatMap(({ run, violations }) =>
+    violations
+      .filter(({ property }) => property === id)
+      .map((violation, index) => ({ run, violation, isFirst: index === 0 })),
+  )
+  const isOpen = ({ violation }: { readonly violation: ObjectViolation }) =>
+    !check.isAccepted(id, placeFor(violation.object).object)
+  // A replay ends at its first violation, which should be one that is not accepted.
+  const chosen = all.find((one) => one.isFirst && isOpen(one)) ?? all[0]
+  if (chosen === undefined) return undefined
+  const hidden = isOpen(chosen) ? undefined : all.find(isOpen)
+  const { object, message } = chosen.violation
+  const objects = new Set([(hidden ?? chosen).violation.object, ...all.map(({ violation }) => violation.object)])
+  const finding: CheckFinding = {
+    id,
+    places: [...objects].map(placeFor),
+    title: violationTitle(invariant),
+    explanation: message,
+    story: [],
+    occasions: [...new Set(all.map(({ run }) => run.occasion))],
+  }
+  const remark =
+    hidden === undefined ? '' : ` That is accepted, but a later violation is not: ${hidden.violation.message}.`
+  return { finding, object, remark, scenario: { ...chosen.run.scenario, properties: [id] } }
+}
+
+function placeIn(set: ManifestSet, { place }: OwnInvariant, object: string): SourcePlace {
+  return placeOf(set, object, '') ?? { ...place, object: CLUSTER }
+}
+
+/**
+ * Runs the kept violations that this check did not meet, with today's manifests. Adds those that still fail to
+ * `results`, and removes the others from the corpus. @returns the removed ones
+ */
+async function judgeKept(
+  { subject }: SetCheck,
+  paths: readonly string[],
+  results: RunResult[],
+  judging: Judging,
+): Promise<string[]> {
+  const { session, tally } = judging
+  const gone: string[] = []
+  for (const entry of entriesOf(session, paths).filter(isOfInvariant)) {
+    const { finding, object } = entry.about.check
+    const shows = ({ violations }: RunResult) =>
+      violations.some((one) => one.property === finding && one.object === object)
+    const scenario = tally.working.includes(finding) && !results.some(shows) ? renewed(subject, entry) : undefined
+    if (scenario === undefined) continue
+    const run: InvariantRun = {
+      occasion: occasionIn(scenario),
+      isFurther: false,
+      scenario: { ...scenario, settleMicros: SETTLE_MICROS },
+    }
+    const [result] = (await judgeRuns([run], judging)) as [RunResult]
+    results.push(result)
+    const isGone = !shows(result) && result.unjudged === undefined && tally.working.includes(finding)
+    if (isGone && retire(folderOf(session), entry)) gone.push(`${finding} of ${object}`)
+  }
+  return gone
+}
+
+function unjudgedIn(results: readonly RunResult[]): string[] {
+  const reasons = results.flatMap(({ unjudged }) => unjudged ?? [])
+  return [...new Set(reasons)].map(
+    (reason) => `own invariants in ${counted(reasons.filter((one) => one === reason).length, 'run')}: ${reason}`,
+  )
+}
