@@ -73,7 +73,7 @@ function listOf(sources: ManifestSource | readonly ManifestSource[]): readonly M
 }
 
 /** No path is empty, has a line break or begins with a brace. */
-function isPath(source: ManifestSource): source is string {
+export function isPath(source: ManifestSource): source is string {
   return typeof source === 'string' && !/[\r\n]|^\s*(?:\{|$)/.test(source)
 }
 

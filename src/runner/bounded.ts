@@ -16,16 +16,22 @@ createContext(room)
 /** The result of `body`, or undefined if it timed out. */
 export function within<T>(millis: number, body: () => T): { readonly value: T } | undefined {
   let value: { readonly value: T } | undefined
-  room.body = () => {
+  const keep = () => {
     value = { value: body() }
   }
+  return guarded(() => endsWithin(millis, keep)) ? value : undefined
+}
+
+/** False if `body` timed out. It has access to the real world. */
+export function endsWithin(millis: number, body: () => void): boolean {
+  room.body = body
   try {
-    guarded(() => CALL.runInContext(room, { timeout: millis }))
+    CALL.runInContext(room, { timeout: millis })
+    return true
   } catch (error) {
     if ((error as { readonly code?: string }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error
-    return undefined
+    return false
   }
-  return value
 }
 
 const LIMIT_MILLIS = 10_000

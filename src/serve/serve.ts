@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { namesOf } from '../cluster/index.ts'
 import { MINUTE, type Micros, SECOND } from '../kernel/index.ts'
 import { isConditionTrue } from '../objects/index.ts'
-import { LiveRun, type Registry, type Scenario } from '../trial/index.ts'
+import { type LiveOptions, LiveRun, type Registry, type Scenario } from '../trial/index.ts'
 import { type AuditEntry, followAudits } from './audit-book.ts'
 import { makeCertificate } from './certificate.ts'
 import { strike } from './control.ts'
@@ -21,6 +21,7 @@ export interface ServeOptions {
   readonly port?: number
   /** The ServiceAccount that the kubeconfig is for: `shop/operator`. Default: the administrator. */
   readonly account?: string
+  readonly invariants?: LiveOptions
   /** Called when the simulation throws. The cluster answers nothing after that. */
   readonly onFailure: (error: unknown) => void
 }
@@ -48,9 +49,9 @@ const LOOK_MICROS: Micros = SECOND / 10
 export async function serveCluster(
   scenario: Scenario,
   registry: Registry,
-  { speed, port, account, onFailure }: ServeOptions,
+  { speed, port, account, invariants, onFailure }: ServeOptions,
 ): Promise<ServedCluster> {
-  const run = new LiveRun(scenario, registry, Date.now() * 1_000 - START_UP_MICROS)
+  const run = new LiveRun(scenario, registry, Date.now() * 1_000 - START_UP_MICROS, invariants)
   const tokens = { client: newToken(), control: newToken() }
   const pace: Pace = new Pace(run, speed, { onLost: (server) => front.onLost(server), onFailure })
   const front = new Front(run, pace, tokens.client)

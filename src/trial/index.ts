@@ -85,7 +85,7 @@ export { Past, type Stop } from './explain/past.ts'
 export { type ObjectVersion, type PropertyChange, type Recording, type RunTrial, record } from './explain/recording.ts'
 export { APPLIED_OBJECTS_ARE_TAKEN } from './run/applied.ts'
 export type { TrialOptions } from './run/execute.ts'
-export { type LiveResult, LiveRun } from './run/live.ts'
+export { type LiveOptions, type LiveResult, LiveRun } from './run/live.ts'
 export {
   type ActivityListener,
   type Branch,

@@ -3,11 +3,13 @@
  * the command that replays it and its scenario into the error and into annotations. Tests of a file that imports it have 10 minutes
  * instead of 5 seconds, unless they say otherwise. Needs vitest beside it.
  */
+
 import { expect, type TestContext, test, vi } from 'vitest'
 import { UserError } from '../trial/index.ts'
 import { annotate, errorAt, gather } from './evidence.ts'
 import { judge, judgeAgain } from './judge.ts'
 import { type Matching, toHold, toSurvive, vainOf } from './matchers.ts'
+import { withNamedInvariants } from './named-invariants.ts'
 import { planOf, type TrialOptions } from './plan.ts'
 import { type Site, siteOf } from './site.ts'
 
@@ -49,10 +51,15 @@ function define(make: typeof test | typeof test.only | typeof test.skip) {
 
 /** Runs the trials of one test. @throws Error for a failure, UserError for a mistake */
 async function sail(title: string, options: TrialOptions, context: TestContext, site: Site): Promise<void> {
-  const plan = planOf(title, options)
+  const named = await withNamedInvariants(options)
+  const plan = planOf(title, named.options)
   const judgement = judge(plan)
   const failure = (await judgeAgain(plan, judgement)) ?? judgement.failure
-  for (const remark of [...(plan.remarks ?? []), ...judgement.remarks])
+  for (const remark of [
+    ...(plan.remarks ?? []),
+    ...judgement.remarks,
+    ...(failure === undefined ? named.unreached() : []),
+  ])
     await site.from(() => context.annotate(remark, 'warning'))
   if (failure !== undefined) {
     const evidence = gather(plan, failure, { file: context.task.file.filepath, title })

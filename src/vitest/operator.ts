@@ -2,10 +2,12 @@
  * For a user's Vitest files, `seatrial/operator`: an operator in TypeScript in a simulated cluster, under faults, in virtual time. Needs vitest
  * and @kubernetes/client-node beside it.
  */
+
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import type { KubeConfig } from '@kubernetes/client-node'
 import { type TestContext, test } from 'vitest'
+import { invariantText, isUntested } from '../check/invariants/text.ts'
 import type { KubeObject } from '../objects/index.ts'
 import { definitionOf } from '../operator/life/definition.ts'
 import { applied, type Life, lifeOf } from '../operator/life/life.ts'
@@ -14,6 +16,7 @@ import { assertFaults } from '../operator/trials/chosen-plans.ts'
 import type { OperatorCluster } from '../operator/trials/cluster-view.ts'
 import { accountIn, type OperatorFailure, OperatorTrials } from '../operator/trials/operator-trials.ts'
 import { counted, printStory } from '../report/index.ts'
+import { ownPropertiesOf } from '../runner/registry.ts'
 import { standardRegistry } from '../standard-registry.ts'
 import {
   type PropertyDefinition,
@@ -24,6 +27,7 @@ import {
   UserError,
 } from '../trial/index.ts'
 import { errorAt } from './evidence.ts'
+import { namedInvariants } from './named-invariants.ts'
 import { propertyIds } from './operator-properties.ts'
 import { type Site, siteOf } from './site.ts'
 
@@ -49,7 +53,7 @@ export interface OperatorOptions {
    * `seatrial operator` finds.
    */
   readonly holds?: (cluster: OperatorCluster) => unknown
-  /** Properties that are checked at every moment: ids, or properties of your own. Default: none. */
+  /** Properties that are checked at every moment: ids, or properties of your own. Those of seatrial.yaml count too. */
   readonly properties?: readonly (string | PropertyDefinition)[]
   /** Output of commands and responses to requests in pods, by `namespace/workload/container`. Default: all is well. */
   readonly answers?: Scenario['programs']
@@ -73,7 +77,10 @@ export function operator(title: string, options: OperatorOptions): void {
   const site = siteOf()
   test(title, { timeout: options?.timeout ?? TIMEOUT_MILLIS }, async (context) => {
     try {
-      const failure = await trialsOf(options ?? {}).then((trials) => trials.run())
+      const trials = await trialsOf(options ?? {}, await namedInvariants([context.task.file.filepath]))
+      const failure = await trials.run()
+      for (const one of trials.tally.outcomes())
+        await site.from(() => context.annotate(invariantText(one), isUntested(one) ? 'warning' : 'notice'))
       if (failure !== undefined) await report(failure, context, site)
     } catch (error) {
       throw error instanceof UserError ? errorAt(site.stack, error.name, error.message) : error
@@ -82,7 +89,7 @@ export function operator(title: string, options: OperatorOptions): void {
 }
 
 /** @throws UserError */
-async function trialsOf(options: OperatorOptions): Promise<OperatorTrials> {
+async function trialsOf(options: OperatorOptions, named: readonly PropertyDefinition[]): Promise<OperatorTrials> {
   for (const name of Object.keys(options))
     if (!KNOWN.includes(name)) throw new UserError({ what: `there is no option "${name}"`, mend: suggest(name, KNOWN) })
   const { start, faults, holds, answers, replicas = 1, trials = 20, seed = 1 } = options
@@ -93,7 +100,12 @@ async function trialsOf(options: OperatorOptions): Promise<OperatorTrials> {
     })
   const registry = standardRegistry()
   assertFaults(faults ?? [], registry)
-  const properties = propertyIds(options.properties ?? [], registry)
+  const given = options.properties ?? []
+  const others = named.filter(({ id }) => !given.some((one) => typeof one !== 'string' && one.id === id))
+  const ids = propertyIds([...others, ...given], registry)
+  const own = ownPropertiesOf(registry)
+  const properties = ids.filter((id) => !own.includes(id))
+  const invariants = own.map((id) => registry.properties.get(id)!)
   const objects = (options.objects ?? []) as readonly KubeObject[]
   const samples = customIn(objects)
   const { namespace, name, binding } = accountIn(objects)
@@ -108,7 +120,7 @@ async function trialsOf(options: OperatorOptions): Promise<OperatorTrials> {
     ...{ podLabels: {}, objects: [...objects.filter((object) => !samples.includes(object)), ...binding] },
   }
   const life = lifeFor(samples, objects, options.steps as readonly KubeObject[] | undefined)
-  return new OperatorTrials(installed, life, { registry, faults, holds, properties, answers, seed, trials })
+  return new OperatorTrials(installed, life, { registry, faults, holds, properties, invariants, answers, seed, trials })
 }
 
 async function clientNode(): Promise<typeof import('@kubernetes/client-node')> {

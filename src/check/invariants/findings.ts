@@ -32,9 +32,12 @@ export function withViolations(
 /** The description of an own invariant, for reports that explain each id. */
 export function describeInvariant(id: string, outcomes: readonly CheckOutcome[]): FindingTexts | undefined {
   const invariant = outcomes.flatMap(({ invariants = [] }) => invariants).find((one) => one.id === id)
-  if (invariant === undefined) return undefined
+  return invariant && describedAs(invariant)
+}
+
+export function describedAs(invariant: Pick<InvariantOutcome, 'id' | 'claim'>): FindingTexts {
   return {
-    id,
+    id: invariant.id,
     title: violationTitle(invariant),
     why: `It is an invariant of this project: ${invariant.claim}.`,
     whatToDo: 'Replay the story, then fix its cause or correct the invariant.',

@@ -28,6 +28,7 @@ import {
   retire,
 } from '../../trial/campaign/check-entries.ts'
 import { aboutOf, type Scenario, type TrialResult, UserError, withMoreTime } from '../../trial/index.ts'
+import { unloadedText } from './own-invariants.ts'
 
 /** So much of a hash is typed; `replay` lists those that begin alike. */
 const HASH_SHOWN = 6
@@ -95,10 +96,7 @@ export function isOfInvariant({ scenario, about }: CheckEntry): boolean {
 export function unloadedInvariants(session: Session, paths: readonly string[]): string[] {
   return entriesOf(session, paths)
     .filter((entry) => isOfInvariant(entry) && !session.own.includes(entry.about.check.finding))
-    .map(
-      ({ about, file }) =>
-        `the kept violation of ${about.check.finding}: add${propertiesFlags(about)}, or delete ${file}`,
-    )
+    .map((entry) => unloadedText(entry.about.check.finding, entry))
 }
 
 export interface Earlier {

@@ -1,12 +1,12 @@
 /** Declares `seatrial operator`. */
 import type { Command } from 'commander'
-import { type Act, withReports } from './shared.ts'
+import { type Act, withProperties, withReports } from './shared.ts'
 
 const WHAT =
   "the operator's repository, or a program compiled for js/wasm with folders of its CRDs, roles and samples; default: this folder"
 
 export function addOperator(program: Command, act: Act): void {
-  withReports(program.command('operator').argument('[what...]', WHAT))
+  withReports(withProperties(program.command('operator').argument('[what...]', WHAT)))
     .description(
       'your own operator in a living cluster under faults: what it breaks after a crash or with a stale cache',
     )

@@ -1,10 +1,9 @@
 /** Declares `seatrial serve`. */
 import type { Command } from 'commander'
-import type { Act } from './shared.ts'
+import { type Act, withProperties } from './shared.ts'
 
 export function addServe(program: Command, act: Act): void {
-  program
-    .command('serve')
+  withProperties(program.command('serve'))
     .usage('[options] [manifests or scenario...] [-- command...]')
     .argument('[what...]', 'manifests, kustomizations, Helm charts, or a scenario file; default: an empty cluster')
     .description(

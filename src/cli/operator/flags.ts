@@ -13,6 +13,7 @@ export interface OperatorFlags extends OutputFlags {
   readonly workers?: string
   readonly watchdog?: string
   readonly dir?: string
+  readonly properties?: readonly string[]
 }
 
 export interface OperatorOptions {

@@ -1,4 +1,5 @@
 /** Findings of `seatrial operator` in the corpus: each with its recording, and with the run to play again with the operator as it is then. */
+
 import { join, relative } from 'node:path'
 import type { Replay } from '../../check/outcome.ts'
 import type { KeptRun } from '../../operator/check/earlier.ts'
@@ -7,6 +8,8 @@ import { nameOf } from '../../operator/findings/finding.ts'
 import { corpusFolder } from '../../runner/disk/files.ts'
 import { prepareFolder } from '../../runner/disk/findings-folder.ts'
 import type { Io } from '../../runner/io.ts'
+import { type OwnModules, ownModuleOf, propertiesFlags } from '../../runner/own-modules.ts'
+import type { Session } from '../../runner/session.ts'
 import { retire } from '../../trial/campaign/check-entries.ts'
 import { type CorpusEntry, type CorpusFolder, keepScenario, readCorpus } from '../../trial/campaign/corpus.ts'
 import { scenarioIdOf, UserError } from '../../trial/index.ts'
@@ -26,11 +29,13 @@ export class Keeping {
   readonly #io: Io
   readonly #dir: string
   readonly #project: readonly string[]
+  readonly #modules: OwnModules
 
   /** `project`: the operator as it was named on the command line. */
-  constructor(io: Io, dir: string, project: readonly string[]) {
-    this.#io = io
-    this.#dir = dir
+  constructor(session: Session, project: readonly string[]) {
+    this.#io = session.io
+    this.#dir = session.dir
+    this.#modules = ownModuleOf(session)
     this.#project = project
   }
 
@@ -40,19 +45,21 @@ export class Keeping {
   }
 
   /** Keeps the recording. Undefined if there is none, or it cannot be written. */
-  keep({ found, life, plan, change, scenario, traceHash }: OperatorHarm): Replay | undefined {
+  keep({ found, life, plan, change, own, scenario, traceHash }: OperatorHarm): Replay | undefined {
     if (scenario === undefined) return undefined
     const { finding, flaw } = found
     const run: KeptRun = {
       life,
       ...(plan === undefined ? {} : { plan }),
       ...(change === undefined ? {} : { change }),
+      ...(own === undefined ? {} : { seed: own.seed }),
     }
+    const modules = own === undefined ? {} : { ...this.#modules, signature: own.signature }
     const operator: OperatorAbout = { finding: finding.id, object: nameOf(flaw, life), project: this.#project, run }
     const signature = `operator ${finding.id} ${operator.object}`
     const scenarioId = scenarioIdOf(scenario)
     const replay: Replay = {
-      command: `npx seatrial replay ${scenarioId.slice(0, HASH_SHOWN)}`,
+      command: `npx seatrial replay ${scenarioId.slice(0, HASH_SHOWN)}${propertiesFlags(modules)}`,
       ...{ scenarioId, traceHash, faults: plan?.faults.length ?? 0, steps: life.steps.length },
     }
     try {
@@ -60,7 +67,7 @@ export class Keeping {
       const before = this.earlier().filter(
         ({ about, id }) => about.finding === operator.finding && about.object === operator.object && id !== scenarioId,
       )
-      const about = { verdict: 'failed', message: flaw.title, operator } as const
+      const about = { verdict: 'failed', message: flaw.title, operator, ...modules } as const
       const scenarioFile = keepScenario(this.#folder, scenario, signature, about)
       for (const { entry } of before) this.forget(entry)
       return { ...replay, scenarioFile }

@@ -1,10 +1,11 @@
 /** `seatrial operator`: a user's own operator in a simulated cluster, under faults. This file has the order of work. */
-import { resolve } from 'node:path'
+import { InvariantTally } from '../../check/invariants/tally.ts'
 import type { CheckFinding, CheckOutcome } from '../../check/outcome.ts'
 import { answerLine } from '../../check/report/index.ts'
 import type { Play } from '../../operator/check/ask.ts'
 import { NO_WRITES } from '../../operator/check/calm.ts'
 import { checkSample, type OperatorHarm, type SampleOutcome } from '../../operator/check/operator-check.ts'
+import type { Invariants } from '../../operator/check/own-invariants.ts'
 import { unusedRights } from '../../operator/check/rights.ts'
 import { operatorFindingById } from '../../operator/findings/index.ts'
 import { deletingData } from '../../operator/life/data-policy.ts'
@@ -15,9 +16,13 @@ import { inEachPlace } from '../../operator/life/places.ts'
 import type { ProjectFiles } from '../../operator/project/project.ts'
 import { operatorOutcome } from '../../operator/report/outcome.ts'
 import { openPlayers, type Players } from '../../operator/work/players.ts'
+import { propertiesFlags } from '../../runner/own-modules.ts'
+import { WorkerLost } from '../../runner/pool.ts'
+import { openSession, type Session } from '../../runner/session.ts'
 import { UserError } from '../../trial/index.ts'
 import { assertOutputs } from '../campaign/outputs.ts'
 import { INTERRUPTED_STATUS } from '../campaign/run.ts'
+import { ownInvariantsOf, unloadedText } from '../check/own-invariants.ts'
 import { CheckProgress } from '../check/progress.ts'
 import { REFUSED_STATUS } from '../check/status.ts'
 import type { Io } from '../terminal/io.ts'
@@ -31,7 +36,11 @@ import { type FoundProject, openFor } from './project.ts'
 export async function operatorCommand(io: Io, what: readonly string[], flags: OperatorFlags): Promise<number> {
   const printer = new OperatorPrinter(io, flags)
   try {
-    const { status, outcome } = await check(io, what.length === 0 ? ['.'] : what, flags, printer)
+    const paths = what.length === 0 ? ['.'] : what
+    const { properties, dir } = flags
+    // The operator has workers of its own. This one loads the user's modules first, and records pages.
+    const session = await openSession(io, { properties, dir, workers: '1' }, { manifests: paths })
+    const { status, outcome } = await check(session, paths, flags, printer).finally(() => session.close())
     printer.answer(answerLine({ status, outcomes: [outcome], complaints: [], describe: operatorFindingById }))
     return status
   } catch (error) {
@@ -42,19 +51,31 @@ export async function operatorCommand(io: Io, what: readonly string[], flags: Op
 }
 
 async function check(
-  io: Io,
+  session: Session,
   what: readonly string[],
   flags: OperatorFlags,
   printer: OperatorPrinter,
 ): Promise<{ readonly status: number; readonly outcome: CheckOutcome }> {
+  const { io, dir } = session
   const options = optionsOf(flags)
   assertOutputs(io, flags)
-  const dir = resolve(io.folder, flags.dir ?? '.seatrial')
-  const keeping = new Keeping(io, dir, what)
-  const earlier = chosen(keeping.earlier(), flags.again)
+  const own = ownInvariantsOf(session, operatorFindingById)
+  const invariants = own.length === 0 ? undefined : { all: own, tally: new InvariantTally(own) }
+  const keeping = new Keeping(session, what)
+  const kept = chosen(keeping.earlier(), flags.again)
+  const unloaded = kept.filter(
+    ({ entry, about }) => entry.scenario.properties.includes(about.finding) && !session.own.includes(about.finding),
+  )
+  if (flags.again !== undefined && unloaded[0] !== undefined)
+    throw new UserError({
+      what: `the invariant ${unloaded[0].about.finding} is not loaded`,
+      where: '--again',
+      mend: `add${propertiesFlags(unloaded[0].entry.about)}`,
+    })
+  const earlier = kept.filter((one) => !unloaded.includes(one))
   const begun = performance.now()
   const project = await openFor(io, what, dir, printer)
-  const players = await openPlayers(project.files, options.workers, options.watchdogMillis)
+  const players = await openPlayers(project.files, options.workers, options.watchdogMillis, session.propertiesFiles)
   let isInterrupted = false
   const release = io.onInterrupt(() => {
     isInterrupted = true
@@ -69,18 +90,24 @@ async function check(
       isOnly: flags.again !== undefined,
       isStopped,
       refusals,
+      invariants,
     })
     const replays = new Map<OperatorHarm, CheckFinding['replay']>()
     for (const harm of samples.flatMap(({ harms }) => harms)) replays.set(harm, keeping.keep(harm))
     const gone = earlier.filter(({ run }) => samples.some((sample) => sample.gone.some((one) => one.run === run)))
     for (const { entry } of gone) keeping.forget(entry)
-    const outcome = operatorOutcome(samples, {
+    const found = operatorOutcome(samples, {
       name: project.files.name,
       cluster: 'Kubernetes 1.34, 3 nodes',
       placeOf: project.placeOf,
       replayOf: (harm) => replays.get(harm),
       remarks: [...remarksOn(project.files, samples), ...refusals.map(({ what }) => what)],
     })
+    const outcome: CheckOutcome = {
+      ...found,
+      untested: [...found.untested, ...unloaded.map(({ entry, about }) => unloadedText(about.finding, entry))],
+      ...(invariants === undefined ? {} : { invariants: invariants.tally.outcomes() }),
+    }
     const wallMicros = Math.round((performance.now() - begun) * 1_000)
     printer.outcome(
       outcome,
@@ -89,7 +116,7 @@ async function check(
     writeOperatorOutputs(io, flags, { outcome, wallMicros })
     if (flags.html !== undefined)
       await writeOperatorPage(
-        io,
+        session,
         flags.html,
         outcome,
         samples.flatMap(({ harms }) => harms),
@@ -111,6 +138,7 @@ interface Wish {
   isStopped(): boolean
   /** Gets the reasons why custom resources do not get ready. */
   readonly refusals: UserError[]
+  readonly invariants: Invariants | undefined
 }
 
 /** One custom resource after the other, each with its share of the time. One that does not get ready leaves its share to the next. */
@@ -119,9 +147,9 @@ async function checkSamples(
   { files }: FoundProject,
   players: Players,
   { budgetMillis, seed, workers }: OperatorOptions,
-  { printer, earlier, isOnly, isStopped, refusals }: Wish,
+  { printer, earlier, isOnly, isStopped, refusals, invariants }: Wish,
 ): Promise<readonly SampleOutcome[]> {
-  const play: Play = (ask) => players.run({ kind: 'operator', ask })
+  const play: Play = (ask) => players.run({ kind: 'operator', ask }).catch(naming)
   const progress = new CheckProgress(io)
   const samples = files.samples.map((given) => {
     const definition = definitionOf(given, files.objects)
@@ -144,6 +172,7 @@ async function checkSamples(
           reasons,
           checkSample(lives, {
             ...{ play, workers, seed, fields: fieldChanges(lives[0], placed, definition), onlyEarlier: isOnly },
+            ...(invariants === undefined ? {} : { invariants }),
             earlier: kept.map(({ about, run }) => ({ finding: about.finding, run })),
             isOver: () => isStopped() || performance.now() >= end,
             onReady() {
@@ -171,6 +200,12 @@ async function checkSamples(
   const [refusal] = refusals
   if (outcomes.length === 0 && refusal !== undefined) throw refusal
   return outcomes
+}
+
+/** Adds the id of an own invariant to the error of a worker that hung in it. */
+function naming(error: unknown): never {
+  if (!(error instanceof WorkerLost) || error.speaker === undefined) throw error
+  throw new Error(`property ${error.speaker} hangs: ${error.message}`, { cause: error })
 }
 
 /** Some kinds are read for the sake of others only: with one custom resource that gets ready there is something to check. */

@@ -1,5 +1,7 @@
 /** Writes the outputs of a check of an operator for continuous integration: JUnit, SARIF, a page in Markdown, annotations. */
+
 import { resolve } from 'node:path'
+import { describeInvariant } from '../../check/invariants/findings.ts'
 import type { CheckOutcome } from '../../check/outcome.ts'
 import type { ManifestSet } from '../../check/reading/manifest.ts'
 import { checkAnnotations, checkPage, checkSarif, type ReportedCheck } from '../../check/report/index.ts'
@@ -23,7 +25,7 @@ export function writeOperatorOutputs(io: Io, flags: OutputFlags, { outcome, wall
     release: packageVersion(),
     wallMicros,
     sets: [{ set: setOf(outcome), outcome }],
-    describe: operatorFindingById,
+    describe: (id) => operatorFindingById(id) ?? describeInvariant(id, [outcome]),
     locate: locator(io.folder),
   }
   const write = (file: string | undefined, text: () => string) => {

@@ -2,20 +2,18 @@
 import type { CheckOutcome } from '../../check/outcome.ts'
 import type { OperatorHarm } from '../../operator/check/operator-check.ts'
 import type { RecordedStory } from '../../report/page/story.ts'
-import { openSession } from '../../runner/session.ts'
+import type { Session } from '../../runner/session.ts'
 import { recordTrial, writePage } from '../page.ts'
-import type { Io } from '../terminal/io.ts'
 import { startProgress } from '../terminal/progress.ts'
 
 /** `harms` and the findings of the outcome have the same order. */
 export async function writeOperatorPage(
-  io: Io,
+  session: Session,
   file: string,
   { subject, findings }: CheckOutcome,
   harms: readonly OperatorHarm[],
 ): Promise<void> {
-  const session = await openSession(io, { workers: '1' })
-  const progress = startProgress(io, 'recording')
+  const progress = startProgress(session.io, 'recording')
   const stories: RecordedStory[] = []
   try {
     for (const [index, { scenario, story, found }] of harms.entries()) {
@@ -35,6 +33,5 @@ export async function writeOperatorPage(
     writePage(session, file, { title: `seatrial operator: ${subject}`, stories })
   } finally {
     progress.end()
-    await session.close()
   }
 }

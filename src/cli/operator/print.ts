@@ -28,6 +28,7 @@ export class OperatorPrinter {
   outcome(outcome: CheckOutcome, gone: readonly string[]): void {
     if (this.#isJson) {
       for (const finding of outcome.findings) this.#io.out(`${checkLine(finding, 'operator')}\n`)
+      for (const one of outcome.invariants ?? []) this.#io.out(`${JSON.stringify({ type: 'invariant', ...one })}\n`)
       for (const occasion of outcome.occasions) this.#io.out(`${JSON.stringify({ type: 'occasion', ...occasion })}\n`)
     } else {
       const width = Math.max(40, Math.min(this.#io.columns ?? WIDTH, 120))

@@ -7,12 +7,17 @@ export interface ServedFigures {
   readonly requests: number
   /** Writes that policies have noted. */
   readonly audits: Iterable<AuditEntry>
-  /** The path of the recording. */
-  readonly recording: string
+  /** The command that replays the recording. */
+  readonly replay: string
+  /** The ids of the user's own invariants, and a line for each. */
+  readonly own: readonly string[]
+  readonly invariants: readonly string[]
 }
 
-export function lastWords(result: LiveResult, { requests, audits, recording }: ServedFigures): string {
-  const { scenario, violations, reached, ledger, traceHash, isRecorded } = result
+export function lastWords(result: LiveResult, { requests, audits, replay, own, invariants }: ServedFigures): string {
+  const { scenario, ledger, traceHash, isRecorded } = result
+  const violations = result.violations.filter(({ property }) => !own.includes(property))
+  const reached = result.reached.filter((id) => !own.includes(id))
   const struck = ledger.filter(({ injected }) => injected)
   const effective = struck.filter(({ bit }) => bit).length
   const lines = [
@@ -27,9 +32,8 @@ export function lastWords(result: LiveResult, { requests, audits, recording }: S
       ? `Properties: ${reached.length} came up, and all of them held.`
       : `Properties: ${reached.length} came up, ${violations.length} did not hold:`,
     ...violations.map(({ property, message, atMicros }) => `  ${moment(atMicros)} ${property}: ${message}`),
-    isRecorded
-      ? `Play it again (trace hash ${traceHash}): npx seatrial replay ${recording}`
-      : 'There were too many requests to record them.',
+    ...(invariants.length === 0 ? [] : ['Your invariants:', ...invariants.map((line) => `  ${line}`)]),
+    isRecorded ? `Play it again (trace hash ${traceHash}): ${replay}` : 'There were too many requests to record them.',
   ]
   return `${lines.join('\n')}\n`
 }

@@ -3,17 +3,19 @@ import { existsSync, statSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import { writeTextAtomically } from '../../runner/disk/files.ts'
 import { readManifestSets } from '../../runner/input/sets.ts'
-import { readSettings, type SettingsFlags } from '../../runner/input/settings.ts'
+import { readSettings, readSettingsFile, type SettingsFlags } from '../../runner/input/settings.ts'
+import { ownModuleOf, propertiesFlags } from '../../runner/own-modules.ts'
 import { parseCount, parseSeed } from '../../runner/parse-values.ts'
+import { openSession, type Session } from '../../runner/session.ts'
 import { writeFolder } from '../../serve/folder.ts'
 import { COMPONENTS, type Component, type StartOptions, scenarioOfSets, served } from '../../serve/scenario.ts'
 import { type ServedCluster, serveCluster } from '../../serve/serve.ts'
-import { standardRegistry } from '../../standard-registry.ts'
 import { assertRunnable, type Registry, type Scenario, suggest, UserError } from '../../trial/index.ts'
 import { assertOutputs } from '../campaign/outputs.ts'
 import { readScenarioFile } from '../scenario/find-scenario.ts'
 import type { Io } from '../terminal/io.ts'
 import { runCommand } from './command.ts'
+import { ServedInvariants } from './invariants.ts'
 import { lastWords } from './last-words.ts'
 import { writeServedPage } from './page.ts'
 import { rightsWords } from './rights-words.ts'
@@ -34,6 +36,8 @@ export interface ServeFlags extends SettingsFlags {
 const SPEED_MAXIMUM = 1_000
 const PORT_MAXIMUM = 65_535
 const SEATS_MAXIMUM = 100_000
+/** Hours with busy clients take long to play again, for a page or a story. */
+const WATCHDOG = '15m'
 
 /** `command`: what stands after `--`. */
 export async function serveCommand(
@@ -42,13 +46,28 @@ export async function serveCommand(
   flags: ServeFlags,
   command: readonly string[],
 ): Promise<number> {
+  const { properties, dir } = flags
+  const session = await openSession(io, { properties, dir, workers: '1', watchdog: WATCHDOG }, { manifests: what })
+  try {
+    return await serve(session, what, flags, command)
+  } finally {
+    await session.close()
+  }
+}
+
+async function serve(
+  session: Session,
+  what: readonly string[],
+  flags: ServeFlags,
+  command: readonly string[],
+): Promise<number> {
+  const { io, registry, dir } = session
   const speed = speedOf(flags.speed)
   const port = flags.port === undefined ? undefined : parseCount(flags.port, '--port', PORT_MAXIMUM)
   assertOutputs(io, flags.html === undefined ? {} : { html: flags.html })
-  const registry = standardRegistry()
   const scenario = await scenarioOf(io, what, flags, registry)
   const account = flags.serviceAccount === undefined ? undefined : accountIn(scenario, flags.serviceAccount)
-  const dir = resolve(io.folder, flags.dir ?? '.seatrial')
+  const invariants = new ServedInvariants(session, readSettingsFile(io.folder, what).settings, today())
   let failure: unknown
   let onEnd = () => {}
   const ended = new Promise<void>((settle) => {
@@ -61,6 +80,7 @@ export async function serveCommand(
   const cluster = await listening(scenario, registry, {
     speed,
     onFailure,
+    invariants: invariants.options,
     ...(port === undefined ? {} : { port }),
     ...(account === undefined ? {} : { account }),
   })
@@ -81,29 +101,35 @@ export async function serveCommand(
       stop()
     }
     if (failure !== undefined) throw failure
-    const result = cluster.run.result()
-    const file = resolve(
-      dir,
-      flags.record === undefined ? join('serve', 'last.scenario.json') : resolve(io.folder, flags.record),
-    )
-    if (result.isRecorded) writeTextAtomically(file, `${JSON.stringify(result.scenario)}\n`)
-    io.err(
-      lastWords(result, {
-        requests: cluster.front.requests,
-        audits: cluster.audits.values(),
-        recording: relative(io.folder, file),
-      }),
-    )
-    io.err(cluster.front.rights.reports(cluster.front.roles).map(rightsWords).join(''))
-    if (flags.html !== undefined && result.isRecorded) {
-      cluster.close()
-      await writeServedPage(io, flags.html, result.scenario, relative(io.folder, file))
-    }
-    return status
+    cluster.close()
+    const isViolated = await report(session, cluster, invariants, flags)
+    return status === 0 && isViolated ? 1 : status
   } finally {
     cluster.close()
     folder.remove()
   }
+}
+
+/** Writes the recording and the page, and prints the report. @returns true if an own invariant was violated */
+async function report(
+  session: Session,
+  cluster: ServedCluster,
+  invariants: ServedInvariants,
+  { record, html }: ServeFlags,
+): Promise<boolean> {
+  const { io, dir, own } = session
+  const { run, front, audits } = cluster
+  const result = run.result()
+  const recording = invariants.recordingOf(result)
+  const file = record === undefined ? join(dir, 'serve', 'last.scenario.json') : resolve(io.folder, record)
+  if (result.isRecorded) writeTextAtomically(file, `${JSON.stringify(recording)}\n`)
+  const replay = `npx seatrial replay ${relative(io.folder, file)}${propertiesFlags(ownModuleOf(session))}`
+  const lines = invariants.lines(result, run.end(false))
+  await invariants.printStories(result)
+  io.err(lastWords(result, { requests: front.requests, audits: audits.values(), replay, own, invariants: lines }))
+  io.err(front.rights.reports(front.roles).map(rightsWords).join(''))
+  if (html !== undefined && result.isRecorded) await writeServedPage(session, html, recording, replay)
+  return invariants.violationsIn(result).length > 0
 }
 
 async function listening(...given: Parameters<typeof serveCluster>): Promise<ServedCluster> {
@@ -135,12 +161,25 @@ async function scenarioOf(io: Io, what: readonly string[], flags: ServeFlags, re
   if (first !== undefined && others.length === 0 && isScenarioFile(io, first)) {
     const kept = readScenarioFile(io, first)
     if (kept !== undefined) {
+      const unusable =
+        flags.nodes !== undefined ? '--nodes' : flags.kubernetes !== undefined ? '--kubernetes' : undefined
+      if (unusable !== undefined)
+        throw new UserError({
+          what: 'a scenario file has its own cluster',
+          where: unusable,
+          mend: 'leave the flag out',
+        })
       assertRunnable(kept.scenario, registry, first)
       return served(kept.scenario, registry, options)
     }
   }
-  const today = new Date().toISOString().slice(0, 10)
-  const { settings } = readSettings(io.folder, what, flags, today)
+  const { settings, upgrade } = readSettings(io.folder, what, flags, today())
+  if (upgrade !== undefined)
+    throw new UserError({
+      what: 'a served cluster has one release',
+      where: '--kubernetes',
+      mend: `write ${upgrade.to}`,
+    })
   const { cluster, podsLike } = settings
   const sets = what.length === 0 ? [] : await readManifestSets(io, what, { release: cluster.kubernetes, podsLike })
   const [mistake] = sets.flatMap(({ complaints }) => complaints).filter(({ severity }) => severity === 'error')
@@ -149,6 +188,10 @@ async function scenarioOf(io: Io, what: readonly string[], flags: ServeFlags, re
     throw new UserError({ what: why, where: `${file}:${line}`, ...(mend === undefined ? {} : { mend }) })
   }
   return scenarioOfSets(sets, settings, registry, options)
+}
+
+function today(): string {
+  return new Date().toISOString().slice(0, 10)
 }
 
 function isScenarioFile(io: Io, path: string): boolean {

@@ -40,6 +40,8 @@ export interface Outside {
   readonly calls: readonly OutsideEntry[]
   /** From then on, webhooks outside of the simulation are called. Default: never; they allow everything. */
   readonly reviewsFromMicros?: Micros
+  /** The cluster is at rest when the recording ends, so properties are decided as after a quiet phase. Default: false. */
+  readonly endsAtRest?: boolean
 }
 
 const OUTSIDE = 'outside/'

@@ -3,6 +3,7 @@
 import type { KubeObject } from '../../objects/index.ts'
 import type { Seen } from '../judge/seen.ts'
 import { deedsOf, type Life } from '../life/life.ts'
+import type { Plan } from '../plans/plan.ts'
 import type { Deed, Observed, PlannedFault } from '../run/trial.ts'
 
 export interface Ask {
@@ -17,10 +18,14 @@ export interface Ask {
   readonly keep?: true
   /** Answer with the CustomResourceDefinitions that are there at the end, too. */
   readonly definitions?: true
+  /** The life and the plan that the run is made of. Workers do not get them. */
+  readonly origin?: { readonly life: Life; readonly plan?: Plan }
 }
 
 export interface Answer {
   readonly seen: Seen
+  /** The fate of the user's own invariants, if there are any. */
+  readonly own?: Pick<Observed, 'violations' | 'reached'> & { readonly seen: readonly string[] }
   readonly kept?: Kept
   readonly definitions?: readonly KubeObject[]
 }
@@ -30,10 +35,8 @@ export type Kept = Pick<Observed, 'states' | 'changes' | 'scenario'>
 /** Has the run played. Rejects with a WorkerLost if it never ends. */
 export type Play = (ask: Ask) => Promise<Answer>
 
-export function askFor(
-  life: Life,
-  seed: string,
-  { faults = [], replicas }: Partial<Pick<Ask, 'faults' | 'replicas'>> = {},
-): Ask {
-  return { deeds: deedsOf(life), faults, seed, ...(replicas === undefined ? {} : { replicas }) }
+export function askFor(life: Life, seed: string, plan: Plan | Partial<Pick<Ask, 'faults' | 'replicas'>> = {}): Ask {
+  const { faults = [], replicas } = plan
+  const origin = 'family' in plan ? { life, plan } : { life }
+  return { deeds: deedsOf(life), faults, seed, origin, ...(replicas === undefined ? {} : { replicas }) }
 }

@@ -15,6 +15,8 @@ export interface KeptRun {
   readonly plan?: Plan
   /** Of a finding about a change of one field. */
   readonly change?: FieldChange
+  /** Of the violation of an own invariant, which need not show under another seed. */
+  readonly seed?: string
 }
 
 /** The finding that the run shows now; undefined if it is as without faults. */

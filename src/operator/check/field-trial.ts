@@ -10,6 +10,9 @@ import { type Calm, stuckStep, usualStatusIn } from './calm.ts'
 import { withoutSequel } from './shrink.ts'
 import type { Sure } from './sure.ts'
 
+/** The family of runs that change a field of the custom resource. */
+export const FIELDS = 'fields'
+
 const RESTART = { id: 'restart', family: 'fields', rank: 0 }
 
 export interface FieldOptions {

@@ -1,4 +1,5 @@
 /** The order of work of `seatrial operator`: a run without faults, then one plan after the other, and for each new cause the smallest story. */
+
 import { listed, type StoryLine } from '../../report/index.ts'
 import { type Scenario, UserError } from '../../trial/index.ts'
 import { nameOf } from '../findings/finding.ts'
@@ -16,8 +17,9 @@ import { recordingOf } from '../work/recording.ts'
 import { askFor, type Play } from './ask.ts'
 import { type Calm, calmRuns, untilStuckDeletion } from './calm.ts'
 import { type KeptRun, seenAgain } from './earlier.ts'
-import { fieldTrial } from './field-trial.ts'
+import { FIELDS, fieldTrial } from './field-trial.ts'
 import { type OtherCounts, OtherSetting } from './other-setting.ts'
+import { type Invariants, OwnInvariants } from './own-invariants.ts'
 import { shrunk } from './shrink.ts'
 import { membersStruck } from './struck.ts'
 import { type Sure, sure } from './sure.ts'
@@ -31,6 +33,8 @@ export interface OperatorHarm {
   readonly plan?: Plan
   /** Of a finding about one field. */
   readonly change?: FieldChange
+  /** Set for the violation of an own invariant: the seed of its run, and the signature of its replay. */
+  readonly own?: { readonly seed: string; readonly signature: string }
   readonly story: readonly StoryLine[]
   /** Families of the plans that showed it. */
   readonly families: ReadonlySet<string>
@@ -68,6 +72,8 @@ export interface CheckOptions extends CheckListener {
   readonly onlyEarlier: boolean
   /** Changes of single fields to try, without faults. */
   readonly fields: readonly FieldChange[]
+  /** The user's own invariants, which `play` judges. Default: none. */
+  readonly invariants?: Invariants
 }
 
 /** Plans of one family. */
@@ -97,8 +103,6 @@ export interface SampleOutcome {
   readonly used: ReadonlySet<string>
 }
 
-/** The family of runs that change a field of the custom resource. */
-export const FIELDS = 'fields'
 /** Ranks among those of plans, which begin at 0. Further lives have the most dangerous states of the custom resource to offer. */
 const LIFE_RANK = 0.6
 const FIELD_RANK = 1.9
@@ -120,6 +124,7 @@ class SampleCheck {
   readonly #used = new Set<string>()
   readonly #tasks: Tasks
   readonly #other: OtherSetting
+  readonly #own: OwnInvariants | undefined
   readonly #left: string[] = []
   #calmRuns = 0
 
@@ -127,8 +132,11 @@ class SampleCheck {
     this.#options = options
     this.#seed = `${options.seed}`
     this.#tasks = new Tasks(options.seed)
+    const play: Play = ({ origin: _, ...ask }) => options.play(ask)
+    this.#own = options.invariants && new OwnInvariants(options.invariants, play)
     this.#play = async (ask) => {
-      const answer = await options.play(ask)
+      const answer = await play(ask)
+      this.#own?.add(ask, answer)
       for (const right of answer.seen.used) this.#used.add(right)
       if (ask.faults.length === 0) this.#calmRuns++
       options.onRun?.()
@@ -153,6 +161,7 @@ class SampleCheck {
       ])
       await Promise.all(Array.from({ length: workers }, () => this.#work(calm)))
     }
+    const violations = (await this.#own?.harms()) ?? []
     return {
       ...{
         life: first,
@@ -161,7 +170,7 @@ class SampleCheck {
         gone,
         otherSetting: this.#other.families,
       },
-      ...{ harms: [...this.#harms.values()], families: this.#families, used: this.#used },
+      ...{ harms: [...violations, ...this.#harms.values()], families: this.#families, used: this.#used },
     }
   }
 
@@ -185,6 +194,7 @@ class SampleCheck {
   }
 
   async #isStill({ finding, run }: Earlier): Promise<boolean> {
+    if (this.#own?.has(finding) === true) return this.#own.isStill(finding, run)
     const again = await seenAgain(run, finding, { play: this.#play, seed: this.#seed })
     if (again !== undefined) this.#add(again, run.change === undefined ? run.plan?.family : FIELDS, run.change)
     return again !== undefined

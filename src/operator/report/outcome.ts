@@ -4,7 +4,8 @@
  */
 import type { CheckFinding, CheckOutcome, OccasionOutcome, SourcePlace } from '../../check/outcome.ts'
 import { counted, listed } from '../../report/index.ts'
-import { type Counts, FIELDS, type OperatorHarm, type SampleOutcome } from '../check/operator-check.ts'
+import { FIELDS } from '../check/field-trial.ts'
+import type { Counts, OperatorHarm, SampleOutcome } from '../check/operator-check.ts'
 import { nameOf } from '../findings/finding.ts'
 import { SETTING } from '../go/read-your-writes.ts'
 import type { Life } from '../life/life.ts'

@@ -1,5 +1,7 @@
 /** Prints the result of a check of an operator: a row for each kind of trouble, the answer to the question about caches, each finding once. */
+
 import wrapAnsi from 'wrap-ansi'
+import { invariantText } from '../../check/invariants/text.ts'
 import type { CheckFinding, CheckOutcome } from '../../check/outcome.ts'
 import { printFinding, printFindingShort, WHOLE_FINDINGS } from '../../check/report/print/findings.ts'
 import { listUnder } from '../../check/report/print/report.ts'
@@ -13,7 +15,7 @@ export interface PrintOptions {
 }
 
 export function printOutcome(outcome: CheckOutcome, { width, all = false }: PrintOptions): string {
-  const { occasions, findings, untested, margins } = outcome
+  const { occasions, findings, untested, margins, invariants = [] } = outcome
   const rows = occasions.map(({ title, verdict, remark = '' }) => [
     title,
     verdict === 'failed' ? 'FAILED' : verdict,
@@ -28,6 +30,7 @@ export function printOutcome(outcome: CheckOutcome, { width, all = false }: Prin
     ...(rest.length === 0
       ? []
       : [[...rest.map((one, index) => printFindingShort(one, whole + index + 1)), 'In full: --all'].join('\n')]),
+    ...(invariants.length === 0 ? [] : [listUnder('INVARIANTS', invariants.map(invariantText), width)]),
     ...(margins.length === 0
       ? []
       : [

@@ -27,9 +27,9 @@ export async function runOperator(
   faults: readonly PlannedFault[],
   options: RunOptions,
 ): Promise<Observed> {
-  const { registry = standardRegistry(), properties = [] } = options
-  const checked = properties.length === 0 ? withoutProperties(registry) : registry
-  const run = new LiveRun(scenarioOf(operator, options, registry), checked, EPOCH_UNIX_MICROS)
+  const { registry = standardRegistry(), properties = [], own = [], onActivity } = options
+  const checked = properties.length === 0 ? withOnly(own, registry) : registry
+  const run = new LiveRun(scenarioOf(operator, options, registry), checked, EPOCH_UNIX_MICROS, { own, onActivity })
   const strikes: Strikes = new Strikes(faults, run, registry)
   const observer = new Observer(run, (change) => {
     strikes.onChange(change)
@@ -72,7 +72,8 @@ export async function runOperator(
       states.push(observer.stateAfter(index, { isAtRest, refusal, waitsFor: replicas.waitsFor }))
     }
     replicas.end()
-    const { scenario, traceHash, ledger, violations } = run.result()
+    if (states.at(-1)?.isAtRest === true) run.end(true)
+    const { scenario, traceHash, ledger, violations, reached, seen } = run.result()
     return {
       states,
       changes: observer.changes.filter(({ atMicros }) => atMicros >= startedAt),
@@ -83,6 +84,8 @@ export async function runOperator(
         replicas.hasAskedPrograms || observer.requests.some(({ subresource }) => subresource === 'exec'),
       struck: strikes.struck,
       violations,
+      reached,
+      held: seen,
       ledger,
       scenario,
       traceHash,
@@ -94,8 +97,9 @@ export async function runOperator(
 }
 
 /** For a scenario, no property means all of them. */
-function withoutProperties({ faults, defects }: Registry): Registry {
+function withOnly(own: readonly string[], { faults, defects, properties }: Registry): Registry {
   const registry = new Registry()
+  for (const id of own) registry.properties.set(id, properties.get(id)!)
   for (const fault of faults.values()) registry.fault(fault)
   for (const defect of defects.values()) registry.defect(defect)
   return registry

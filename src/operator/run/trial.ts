@@ -2,7 +2,7 @@
 import type { Topology } from '../../cluster/index.ts'
 import type { Micros } from '../../kernel/index.ts'
 import type { ContainerPort, KubeObject, Labels, Resource, Subresource } from '../../objects/index.ts'
-import type { FoundViolation, LedgerEntry, Registry, Scenario } from '../../trial/index.ts'
+import type { ActivityListener, FoundViolation, LedgerEntry, Registry, Scenario } from '../../trial/index.ts'
 import type { Program } from '../program/program.ts'
 
 /** An operator with all that its Deployment says of it. */
@@ -142,6 +142,9 @@ export interface Observed {
   /** The faults that found their moment, with their time. */
   readonly struck: readonly { readonly fault: number; readonly atMicros: Micros }[]
   readonly violations: readonly FoundViolation[]
+  /** The properties that were reached, and those of mode `sometimes` that held. */
+  readonly reached: readonly string[]
+  readonly held: readonly string[]
   /** Effects of the faults of chaos/faults. */
   readonly ledger: readonly LedgerEntry[]
   /** Replays the run without the program, with the same trace hash. */
@@ -157,6 +160,9 @@ export interface RunOptions {
   readonly registry?: Registry
   /** Ids of the properties to check. Default: none, which is faster. */
   readonly properties?: readonly string[]
+  /** Ids of the user's own invariants. A run that ends at rest decides them as the end of a trial does. */
+  readonly own?: readonly string[]
+  readonly onActivity?: ActivityListener | undefined
   /**
    * Answers of programs in pods to commands and requests, by `namespace/workload` or `namespace/workload/container`. Default: all is well.
    */

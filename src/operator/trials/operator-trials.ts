@@ -1,4 +1,5 @@
 /** Trials of an operator for a test: a run without faults, then one plan of faults after the other, until one fails; that one is shrunk. */
+import { type Invariant, InvariantTally } from '../../check/invariants/tally.ts'
 import type { KubeObject } from '../../objects/index.ts'
 import type { StoryLine } from '../../report/index.ts'
 import { type Registry, type Scenario, UserError } from '../../trial/index.ts'
@@ -21,6 +22,8 @@ export interface OperatorTrialsOptions extends Pick<RunOptions, 'answers' | 'pro
   readonly holds: ((cluster: OperatorCluster) => unknown) | undefined
   readonly seed: number
   readonly trials: number
+  /** The user's own invariants. Default: none. */
+  readonly invariants?: readonly Invariant[]
 }
 
 export interface OperatorFailure {
@@ -46,12 +49,14 @@ interface Played {
 const SHRINKING_MAXIMUM = 20
 
 export class OperatorTrials {
+  readonly tally: InvariantTally
   readonly #operator: InstalledOperator
   readonly #life: Life
   readonly #options: OperatorTrialsOptions
   #reference: Reference | undefined
 
   constructor(operator: InstalledOperator, life: Life, options: OperatorTrialsOptions) {
+    this.tally = new InvariantTally(options.invariants ?? [])
     this.#operator = operator
     this.#life = life
     this.#options = options
@@ -88,9 +93,17 @@ export class OperatorTrials {
     const { answers, properties, topology, registry } = this.#options
     const { faults = [], replicas = this.#operator.replicas } = plan ?? {}
     const deeds = deedsOf(life)
+    const own = this.tally.working
     const observed = await runOperator({ ...this.#operator, replicas }, deeds, faults, {
-      ...{ seed, registry, answers, properties, topology },
+      seed,
+      registry,
+      answers,
+      properties,
+      topology,
+      own,
     })
+    const violated = observed.violations.map(({ property }) => property)
+    this.tally.add({ judged: own, reached: observed.reached, seen: observed.held, violated })
     const seen = seenIn(observed, deeds)
     return { observed, seen, flaw: this.#flawIn(observed, seen, life, plan) }
   }
@@ -101,7 +114,8 @@ export class OperatorTrials {
       ...{ resource, key, title, atMicros, shape, explanation: '' },
     })
     const [violation] = observed.violations
-    if (violation !== undefined) return flaw(violation.message, violation.atMicros, violation.property)
+    if (violation !== undefined)
+      return flaw(`${violation.property}: ${violation.message}`, violation.atMicros, violation.property)
     const { holds } = this.#options
     if (holds === undefined) {
       const reference = this.#reference

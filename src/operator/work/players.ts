@@ -29,7 +29,16 @@ function workerFile(): URL {
     : builtFile('src/operator/work/worker.js', 'build')
 }
 
-export async function openPlayers(project: ProjectFiles, size: number, watchdogMillis: number): Promise<Players> {
-  const setup: OperatorSetup = { project, compiled: await compileGo(project.program) }
+export async function openPlayers(
+  project: ProjectFiles,
+  size: number,
+  watchdogMillis: number,
+  propertiesFiles: readonly string[] = [],
+): Promise<Players> {
+  const setup: OperatorSetup = {
+    project,
+    compiled: await compileGo(project.program),
+    ...(propertiesFiles.length === 0 ? {} : { propertiesFiles }),
+  }
   return new Pool({ size, setup, watchdogMillis, program: workerFile(), jobsPerWorker: RUNS_PER_WORKER })
 }

@@ -2,7 +2,7 @@
 
 import { OPERATOR_FINDING } from '../../../properties/operator/operator-finding.ts'
 import { MINUTE, type Micros } from '../../kernel/index.ts'
-import type { Scenario } from '../../trial/index.ts'
+import type { FoundViolation, Scenario } from '../../trial/index.ts'
 import type { Sign, SignShown } from '../../trial/scenario/sign.ts'
 import type { Kept } from '../check/ask.ts'
 import type { Flaw } from '../findings/finding.ts'
@@ -22,6 +22,17 @@ export function recordingOf(observed: Kept, { finding, subject, flaw }: ToKeep):
   const { title: message, shape, resource, key, atMicros } = flaw
   const sign: Sign = { finding, subject, message, shape, resource, key, shows }
   return { ...upTo(observed.scenario, atMicros), sign, properties: [OPERATOR_FINDING] }
+}
+
+/** The recording of a run up to the violation of an own invariant, which a replay judges by itself. */
+export function recordingOfViolation(scenario: Scenario, { property, atMicros }: FoundViolation): Scenario {
+  const { outside, ...recording } = upTo(scenario, atMicros)
+  const endsAtRest = atMicros === scenario.durationMicros
+  return {
+    ...recording,
+    properties: [property],
+    ...(outside && { outside: { ...outside, ...(endsAtRest && { endsAtRest }) } }),
+  }
 }
 
 function shownBy({ states, changes }: Kept, { resource, key, atMicros, sign }: Flaw): SignShown | undefined {

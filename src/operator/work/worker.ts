@@ -1,26 +1,29 @@
 /** The worker of `players.ts`: a thread that plays runs of one operator, one after another. */
 import { parentPort, workerData } from 'node:worker_threads'
-import type { Order, Report } from '../../runner/jobs.ts'
-import { standardRegistry } from '../../standard-registry.ts'
+import { CELL_SPEAKER, type Order, type Report } from '../../runner/jobs.ts'
+import { loadRegistry, ownPropertiesOf } from '../../runner/registry.ts'
 import { UserError } from '../../trial/scenario/user-error.ts'
 import { openProject } from '../project/open-project.ts'
 import { playAsk } from './play-ask.ts'
 import type { OperatorJob, OperatorSetup } from './players.ts'
 
-const { setup } = workerData as { readonly setup: OperatorSetup }
+const { setup, cells: shared } = workerData as { readonly setup: OperatorSetup; readonly cells: SharedArrayBuffer }
+const cells = new Int32Array(shared)
 const say = (report: Report) => parentPort?.postMessage(report)
 
-const registry = standardRegistry()
-
 async function start(): Promise<void> {
+  const registry = await loadRegistry(setup.propertiesFiles)
+  const own = setup.propertiesFiles === undefined ? [] : ownPropertiesOf(registry)
+  // The pool reads this cell to name an invariant that hangs.
+  const onActivity = (id: string) => void Atomics.store(cells, CELL_SPEAKER, own.indexOf(id) + 1)
   const operator = await openProject(setup.project, setup.compiled)
   parentPort?.on('message', ({ id, job }: Order<OperatorJob>) => {
-    playAsk(operator, job.ask, registry).then(
+    playAsk(operator, job.ask, registry, { own, onActivity }).then(
       (answer) => say({ kind: 'done', id, answer }),
       (error: unknown) => refuse(id, error),
     )
   })
-  say({ kind: 'ready', speakers: [] })
+  say({ kind: 'ready', speakers: own })
 }
 
 function refuse(id: number, error: unknown): void {

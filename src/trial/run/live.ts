@@ -3,6 +3,7 @@
  * the answers. Everything that comes from outside is recorded, so that the scenario at the end plays the same run again. The real clock is
  * not guarded here, which would cost more than a request does: the trial that plays the recording guards it.
  */
+
 import {
   Cluster,
   callWebhooks,
@@ -13,16 +14,17 @@ import {
   type ReviewCall,
   startGateway,
 } from '../../cluster/index.ts'
-import type { Micros } from '../../kernel/index.ts'
+import { EventError, type Micros } from '../../kernel/index.ts'
 import type { OutsideVerdict } from '../../objects/admission/reviews.ts'
 import { deepFreeze } from '../../objects/index.ts'
 import { withKinds } from '../scenario/kinds.ts'
-import type { Registry } from '../scenario/registry.ts'
+import type { PropertyDefinition, Registry } from '../scenario/registry.ts'
 import type { FoundViolation, LedgerEntry } from '../scenario/result.ts'
 import type { FaultStep, Scenario } from '../scenario/scenario.ts'
+import { PropertyError } from '../temporal/index.ts'
 import { FaultSchedule } from './fault-schedule.ts'
 import { Monitors } from './monitors.ts'
-import { bootCluster, clusterOptionsOf } from './play.ts'
+import { type ActivityListener, bootCluster, clusterOptionsOf } from './play.ts'
 
 export interface LiveResult {
   /** Plays the run again. Its properties are those that were violated; without any, those that were reached. */
@@ -33,7 +35,19 @@ export interface LiveResult {
   readonly traceHash: string
   readonly violations: readonly FoundViolation[]
   readonly reached: readonly string[]
+  /** Properties of mode `sometimes` that held. */
+  readonly seen: readonly string[]
   readonly ledger: readonly LedgerEntry[]
+}
+
+export interface LiveOptions {
+  /** Ids of the user's own invariants. They are judged besides the scenario's properties, and named if they throw. */
+  readonly own?: readonly string[]
+  /** Called at the first violation of each of them. */
+  onViolation?(violation: FoundViolation): void
+  readonly onActivity?: ActivityListener | undefined
+  /** Runs a stride of the cluster. Returns false if it had to stop code that does not end. */
+  limited?(stride: () => void): boolean
 }
 
 /** A run of hours with busy clients would need more memory than the cluster. */
@@ -44,6 +58,9 @@ export class LiveRun {
   readonly #scenario: Scenario
   readonly #faults: FaultSchedule
   readonly #monitors: readonly Monitors[]
+  readonly #own: Monitors[] = []
+  readonly #options: LiveOptions
+  #isEnded = false
   readonly #struck: FaultStep[] = []
   #calls: OutsideEntry[] = []
   #isRecorded = true
@@ -55,7 +72,8 @@ export class LiveRun {
   #reviewsFrom: Micros | undefined
 
   /** `wallMicros`: the time on the clocks of all hosts as the run begins, since 1970. */
-  constructor(given: Scenario, registry: Registry, wallMicros: number) {
+  constructor(given: Scenario, registry: Registry, wallMicros: number, options: LiveOptions = {}) {
+    this.#options = options
     const scenario = withKinds(given)
     this.#scenario = scenario
     this.#wallMicros = wallMicros
@@ -69,14 +87,68 @@ export class LiveRun {
     const cluster = new Cluster({ ...clusterOptionsOf(scenario, registry), maxSteps: Number.MAX_SAFE_INTEGER })
     const faults = new FaultSchedule(scenario, registry, cluster)
     // A violation ends the work of its own monitors only.
-    const monitors = registry.propertiesFor(scenario.properties).map((one) => new Monitors(scenario, [one]))
-    for (const one of monitors) one.watch(cluster)
+    const { own = [] } = this.#options
+    const others = registry.propertiesFor(scenario.properties).filter(({ id }) => !own.includes(id))
+    this.#own.push(...own.map((id) => this.#ownMonitors(scenario, registry.propertiesFor([id]))))
+    const monitors = [...others.map((one) => new Monitors(scenario, [one])), ...this.#own]
+    this.#naming(() => {
+      for (const one of monitors) one.watch(cluster)
+    })
     startGateway(cluster.kernel, { wallMicros: this.#wallMicros }, (outgoing) => {
       this.#outgoing.push(outgoing)
       cluster.kernel.stop()
     })
     bootCluster(cluster, scenario)
     return { cluster, faults, monitors }
+  }
+
+  #ownMonitors(scenario: Scenario, definitions: readonly PropertyDefinition[]): Monitors {
+    const { onViolation, onActivity = () => {} } = this.#options
+    const monitors: Monitors = new Monitors(scenario, definitions, {
+      onActivity,
+      ignoresRefusals: true,
+      onProperty: (_id, state) => {
+        if (state === 'violated' && !this.#isEnded) onViolation?.(monitors.violation!)
+      },
+    })
+    return monitors
+  }
+
+  /** Runs code that may call own invariants. @throws PropertyError that names one that throws or hangs */
+  #naming(body: () => void): void {
+    const { limited } = this.#options
+    const speaking = () => this.#own.find((one) => one.speaking !== undefined)?.speaking
+    let hasEnded = true
+    try {
+      if (limited === undefined) body()
+      else hasEnded = limited(body)
+    } catch (error) {
+      const cause = error instanceof EventError ? error.cause : error
+      const id = cause instanceof PropertyError ? cause.property : speaking()
+      if (id === undefined) throw error
+      throw new PropertyError(id, `property ${id} threw: ${cause instanceof Error ? cause.message : cause}`, cause)
+    }
+    if (hasEnded) return
+    const id = speaking()
+    throw id === undefined
+      ? new Error('the simulation hangs')
+      : new PropertyError(id, `property ${id} hangs`, undefined)
+  }
+
+  /**
+   * Decides own invariants as the end of a trial does: an `eventually` that is still open fails. `isAtRest`: `quiet` holds
+   * first. @returns the violations that this adds
+   */
+  end(isAtRest: boolean): readonly FoundViolation[] {
+    this.#isEnded = true
+    const open = this.#own.filter(({ violation }) => violation === undefined)
+    this.#naming(() => {
+      for (const one of open) {
+        if (isAtRest) one.onQuiet()
+        one.onEnd()
+      }
+    })
+    return open.flatMap(({ violation }) => violation ?? [])
   }
 
   get now(): Micros {
@@ -106,8 +178,11 @@ export class LiveRun {
   /** Runs to `until` or to the next stop, with the faults that are due. True once all events up to `until` have happened. */
   #step(until: Micros): boolean {
     const moment = Math.min(until, this.#faults.nextMoment() ?? Number.POSITIVE_INFINITY)
-    const isThere = this.cluster.run(Math.max(moment, this.now)) !== 'stopped'
-    if (isThere) this.#faults.act(moment)
+    let isThere = false
+    this.#naming(() => {
+      isThere = this.cluster.run(Math.max(moment, this.now)) !== 'stopped'
+      if (isThere) this.#faults.act(moment)
+    })
     return isThere && moment === until
   }
 
@@ -200,6 +275,7 @@ export class LiveRun {
       traceHash: this.cluster.kernel.fingerprint(),
       violations,
       reached,
+      seen: this.#monitors.flatMap((one) => one.seen()),
       ledger: this.#faults.ledger(),
     }
   }

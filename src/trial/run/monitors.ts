@@ -18,12 +18,15 @@ export type PropertyListener = (property: string, state: PropertyState) => void
 export interface MonitorsOptions {
   readonly onActivity?: ActivityListener | undefined
   readonly onProperty?: PropertyListener | undefined
+  /** An object that the API refuses is no violation. Default: false. */
+  readonly ignoresRefusals?: boolean
 }
 
 export class Monitors implements Watcher {
   readonly #scenario: Scenario
   readonly #definitions: readonly PropertyDefinition[]
   readonly #judges: boolean
+  readonly #ignoresRefusals: boolean
   readonly #monitors: { readonly id: string; readonly monitor: Monitor }[] = []
   readonly #reached = new Set<string>()
   readonly #seen = new Set<string>()
@@ -38,11 +41,12 @@ export class Monitors implements Watcher {
   constructor(
     scenario: Scenario,
     definitions: readonly PropertyDefinition[] | undefined,
-    { onActivity, onProperty }: MonitorsOptions = {},
+    { onActivity, onProperty, ignoresRefusals = false }: MonitorsOptions = {},
   ) {
     this.#scenario = scenario
     this.#judges = definitions !== undefined
     this.#definitions = definitions ?? []
+    this.#ignoresRefusals = ignoresRefusals
     this.#onActivity = onActivity
     this.#onState = onProperty
   }
@@ -60,7 +64,8 @@ export class Monitors implements Watcher {
   watch(cluster: Cluster): void {
     this.#cluster = cluster
     if (!this.#judges) return
-    watchApplied(cluster, (violation) => this.#fail(cluster, { ...violation, property: APPLIED_OBJECTS_ARE_TAKEN }))
+    if (!this.#ignoresRefusals)
+      watchApplied(cluster, (violation) => this.#fail(cluster, { ...violation, property: APPLIED_OBJECTS_ARE_TAKEN }))
     for (const definition of this.#definitions) {
       const { id } = definition
       const start = () => definition.monitor(cluster, this.#reporter(cluster, id), this.#scenario)

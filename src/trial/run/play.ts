@@ -139,7 +139,12 @@ class Run {
     const end = Math.min(durationMicros, stopAtMicros)
     const isThrough = this.#active(cluster, faults, calls, end)
     if (isThrough && calls !== undefined && stopAtMicros >= durationMicros)
-      for (const watcher of this.#watchers) watcher.onOver?.()
+      for (const watcher of this.#watchers) {
+        watcher.onOver?.()
+        if (outside?.endsAtRest !== true) continue
+        watcher.onQuiet?.()
+        watcher.onEnd?.()
+      }
     if (!isThrough || stopAtMicros <= durationMicros || calls !== undefined) return
     faults.healAll()
     cluster.kernel.intervene('stop load', () => cluster.stopLoad())

@@ -209,6 +209,7 @@ const request: Schema = { type: 'object', required: ['verb', 'resource'] }
 const outside = shape<Outside>({
   wallMicros: micros,
   'reviewsFromMicros?': micros,
+  'endsAtRest?': { type: 'boolean' },
   calls: {
     type: 'array',
     items: {
