@@ -26,7 +26,9 @@ const outside = [...Object.keys(dependencies), ...Object.keys(peerDependencies),
 const doors = Object.values(exports).flatMap((door) => (typeof door === 'string' ? [] : [door.default]))
 const entries = [
   ...doors,
-  ...['cli/start', 'cli/main', 'runner/worker', 'operator/work/worker'].map((name) => `./dist/src/${name}.js`),
+  ...['cli/start', 'cli/main', 'runner/worker', 'runner/typescript-hooks', 'operator/work/worker'].map(
+    (name) => `./dist/src/${name}.js`,
+  ),
 ].map((file) => file.replace(/^\.\/dist\/(.*)\.js$/, '$1'))
 
 /** The floors of the house below src/trial are the simulator; from there to src/check it is made into trials. */

@@ -1,7 +1,7 @@
 /** A test with `trial` and `seatrial check` come to the same verdict on the same manifests, for each occasion and kind of workload. */
 import { expect, test, vi } from 'vitest'
 import { harmOf } from '../src/check/findings/judge.ts'
-import { readSubject } from '../src/manifests/read.ts'
+import { readSubject } from '../src/runner/input/subject.ts'
 import { judge } from '../src/vitest/judge.ts'
 import { planOf, type TrialOptions } from '../src/vitest/plan.ts'
 import { SERVING_KINDS, serving, working } from '../src/vitest/testing-kinds.ts'

@@ -26,7 +26,7 @@ import { acceptedBy } from './settings/index.ts'
 import type { Settings } from './settings.ts'
 import { clusterText } from './subject/cluster-text.ts'
 import type { CheckSubject } from './subject/subject.ts'
-import { runningNow, type SubjectOptions, subjectOf } from './subject/subject-of.ts'
+import { runningNow, type SubjectFound, type SubjectOptions, subjectOf } from './subject/subject-of.ts'
 
 export interface SetCheckOptions
   extends SubjectOptions,
@@ -62,15 +62,10 @@ export class SetCheck {
     this.#set = set
     this.#options = options
     const found = subjectOf(set, options)
-    const { subject, isEnlarged, taken } = found
+    const { subject } = found
     const { before } = options
     this.subject = before === undefined ? subject : { ...subject, before: runningNow(before, found) }
-    const { topology, isClusterGiven: isGiven } = subject
-    const written = new Set(set.given?.map(({ object: { kind, metadata } }) => `${kind} ${metadata.name}`))
-    this.head = {
-      subject: subjectText(set.title, set.objects),
-      cluster: clusterText(topology, { isGiven, isEnlarged, absent: taken.names, written }),
-    }
+    this.head = headOf(set, found)
   }
 
   /** The whole check. If the caller ends it early, `outcome` has what was found until then. */
@@ -144,6 +139,16 @@ export class SetCheck {
   }
 }
 
+/** The first lines of a report: the manifests, and the cluster that they are tried in. */
+export function headOf(set: ManifestSet, { subject, isEnlarged, taken }: SubjectFound): SetCheck['head'] {
+  const { topology, isClusterGiven: isGiven } = subject
+  const written = new Set(set.given?.map(({ object: { kind, metadata } }) => `${kind} ${metadata.name}`))
+  return {
+    subject: subjectText(set.title, set.objects),
+    cluster: clusterText(topology, { isGiven, isEnlarged, absent: taken.names, written }),
+  }
+}
+
 /** Findings and occasions are known in any order; those that are not in the list, such as coming up, are first. */
 function inOrder<T extends { readonly id: string }>(found: readonly T[], all: readonly { readonly id: string }[]): T[] {
   const places = new Map(all.map(({ id }, index) => [id, index]))
@@ -161,7 +166,7 @@ function withAcceptance(finding: CheckFinding, settings: Settings, today: string
 }
 
 /** Objects that run pods, or decide about them, and are not simulated. */
-function untestedOf(set: ManifestSet, subject: CheckSubject): string[] {
+export function untestedOf(set: ManifestSet, subject: CheckSubject): string[] {
   const idOf = ({ kind, metadata }: KubeObject) => `${kind} ${metadata.namespace ?? ''} ${metadata.name}`
   const applied = new Set([...set.objects, ...subject.objects].map(idOf))
   const names = new Map<string, string[]>()

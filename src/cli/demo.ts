@@ -17,7 +17,7 @@ import { openSession, type Session, type SessionFlags } from '../runner/session.
 import { type Defect, suggest, UserError } from '../trial/index.ts'
 import { findingLine, investigateInSight, printFinding } from './campaign/findings.ts'
 import { findFirst } from './campaign/hunt.ts'
-import { INTERRUPTED_STATUS } from './campaign/run.ts'
+import { INTERRUPTED_STATUS } from './campaign/status.ts'
 import { checkLine } from './check/lines.ts'
 import { checkSet, type SetOutcome } from './check/one-set.ts'
 import { CheckProgress } from './check/progress.ts'

@@ -4,7 +4,7 @@
  */
 import { Command, CommanderError } from 'commander'
 import { packageVersion } from '../runner/disk/version.ts'
-import { COMMANDS } from './commands/index.ts'
+import { COMMAND_GROUPS } from './commands/index.ts'
 import type { Act } from './commands/shared.ts'
 import type { Io } from './terminal/io.ts'
 
@@ -41,7 +41,11 @@ function buildProgram(io: Io, act: Act): Command {
     .addHelpText('after', EPILOGUE)
     .showSuggestionAfterError()
     .version(packageVersion(), '-V, --version')
-  for (const add of COMMANDS) add(program, act)
+  for (const [heading, commands] of COMMAND_GROUPS) {
+    program.commandsGroup(heading)
+    for (const add of commands) add(program, act)
+  }
+  program.commandsGroup('Help:').helpCommand(true)
   for (const command of program.commands.flatMap((outer) => [outer, ...outer.commands]))
     command
       .showHelpAfterError(`    see "seatrial ${pathOf(command)} --help"`)

@@ -27,7 +27,7 @@ import type {
 } from '../objects/index.ts'
 import { type Applicant, type Applied, applyObject, RETRY_MICROS } from './apply.ts'
 import { runCanary } from './canary/canary.ts'
-import { evictPods } from './drain.ts'
+import { awaitLeavers, evictPods } from './drain.ts'
 import { Edits } from './edits.ts'
 import type { ObjectRefusedFact, StepFact } from './facts.ts'
 import type { Fleet } from './fleet/fleet.ts'
@@ -225,7 +225,7 @@ export class Operator implements Machine {
     return match<KubectlStep, Script<number | Applied | UpgradeEnd>>(step)
       .with({ kind: 'apply', untilThere: true }, ({ object }) => this.#applyUntilThere(object))
       .with({ kind: 'apply' }, ({ object }) => this.#apply(object))
-      .with({ kind: 'scale' }, (scale) => change(scale, { replicas: scale.replicas }))
+      .with({ kind: 'scale' }, (scale) => this.#scale(scale))
       .with({ kind: 'pause-rollout' }, (pause) => change(pause, { paused: true }))
       .with({ kind: 'resume-rollout' }, (resume) => change(resume, { paused: null }))
       .with({ kind: 'restart-rollout' }, (restart) =>
@@ -240,8 +240,8 @@ export class Operator implements Machine {
       .with({ kind: 'delete-pod' }, (deletion) => this.#deletePod(deletion))
       .with({ kind: P.union('delete', 'delete-nth') }, (deletion) => this.#edits.delete(deletion))
       .with({ kind: P.union('patch', 'patch-nth') }, (edit) => this.#edits.patch(edit))
-      .with({ kind: P.union('cordon', 'uncordon') }, ({ kind, node }) => this.#cordon(node, kind === 'cordon'))
-      .with({ kind: 'drain' }, ({ node }) => this.#drain(node))
+      .with({ kind: 'uncordon' }, ({ node }) => this.#cordon(node, false))
+      .with({ kind: P.union('cordon', 'drain') }, (maintenance) => this.#takeOut(maintenance))
       .with({ kind: 'upgrade-nodes' }, (upgrade) => upgradeNodes(upgrade, this.#fleet as Fleet, this.#applicant))
       .exhaustive()
   }
@@ -305,8 +305,30 @@ export class Operator implements Machine {
     })).code
   }
 
-  *#drain(node: string): Script<number> {
-    const cordoned = yield* this.#cordon(node, true)
-    return cordoned >= 300 ? cordoned : yield* evictPods(node, this.#applicant, GIVE_UP_MICROS)
+  *#takeOut(step: Extract<WorkloadStep, { kind: 'cordon' | 'drain' }>): Script<number> {
+    const { node, undoAfterMicros } = step
+    let code = yield* this.#cordon(node, true)
+    if (code >= 300) return code
+    if (step.kind === 'drain') {
+      const { timeoutMicros = GIVE_UP_MICROS } = step
+      code = yield* evictPods(node, this.#applicant, timeoutMicros)
+      // Work on the node begins when kubectl drain has returned, which waits for the evicted pods.
+      if (code === 200 && undoAfterMicros !== undefined) yield* awaitLeavers(node, this.#applicant, timeoutMicros)
+    }
+    if (undoAfterMicros === undefined) return code
+    if (code === 200) yield* sleep(undoAfterMicros)
+    yield* this.#cordon(node, false)
+    return code
+  }
+
+  *#scale(step: Extract<WorkloadStep, { kind: 'scale' }>): Script<number> {
+    const { resource = 'deployments', namespace, deployment: name, replicas, undoAfterMicros } = step
+    if (undoAfterMicros === undefined) return yield* this.#change(step, { spec: { replicas } })
+    const before = yield* this.#insist({ verb: 'get', resource: resource as Resource, namespace, name })
+    const code = before.code === 200 ? yield* this.#change(step, { spec: { replicas } }) : before.code
+    if (code !== 200) return code
+    yield* sleep(undoAfterMicros)
+    const { spec } = before.body as Workload & { readonly spec: { readonly replicas?: number } }
+    return yield* this.#change(step, { spec: { replicas: spec.replicas ?? 1 } })
   }
 }

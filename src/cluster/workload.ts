@@ -23,6 +23,16 @@ interface Step {
    * `apply` fails the trial.
    */
   readonly expect?: 'refused' | 'either'
+  /**
+   * In a scenario with `sequence`, the step begins once the cluster has settled (`settled`), as soon as the earlier steps have
+   * returned (`next`), or while they still run (`during`). Default: `settled`.
+   */
+  readonly pace?: 'settled' | 'next' | 'during'
+}
+
+interface ForAWhile {
+  /** The step is undone so long after it took effect, and returns only then. Default: it stays. */
+  readonly undoAfterMicros?: Micros
 }
 
 /** The resources that kubectl accepts for each step. */
@@ -69,7 +79,7 @@ export type WorkloadStep =
       /** Applied again until it is stored and not being deleted, in the quiet phase too, as GitOps controllers do. Default: once. */
       readonly untilThere?: true
     })
-  | (Step & OnWorkload & { readonly kind: 'scale'; readonly replicas: number })
+  | (Step & OnWorkload & ForAWhile & { readonly kind: 'scale'; readonly replicas: number })
   /** A new image for the first container: starts a rollout. */
   | (Step & OnWorkload & { readonly kind: 'set-image'; readonly image: string })
   /** kubectl rollout restart. `token` makes the annotation's value. */
@@ -143,9 +153,16 @@ export type WorkloadStep =
         readonly deployment: string
         readonly image: string
       })
-  | (Step & { readonly kind: 'cordon' | 'uncordon'; readonly node: string })
+  | (Step & ForAWhile & { readonly kind: 'cordon'; readonly node: string })
+  | (Step & { readonly kind: 'uncordon'; readonly node: string })
   /** kubectl drain --ignore-daemonsets: cordon, then evict every other pod, with retries while a disruption budget forbids it. */
-  | (Step & { readonly kind: 'drain'; readonly node: string })
+  | (Step &
+      ForAWhile & {
+        readonly kind: 'drain'
+        readonly node: string
+        /** kubectl's --timeout. Default: 2 minutes. */
+        readonly timeoutMicros?: Micros
+      })
   /** Drains and upgrades these nodes, one after the other. */
   | (Step & {
       readonly kind: 'upgrade-nodes'

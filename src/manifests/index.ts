@@ -3,16 +3,16 @@
  * `seatrial check` reads them.
  */
 import { resolve } from 'node:path'
+import { originOf } from '../check/fuzz/project.ts'
 import { clientsFor } from '../check/occasions/clients.ts'
 import type { Complaint } from '../check/reading/manifest.ts'
-import type { CheckSubject } from '../check/subject/subject.ts'
 import { MINUTE, SECOND } from '../kernel/index.ts'
 import type { KubeObject } from '../objects/index.ts'
+import { assertAccepted, type ManifestSource, type ReadSubject, readSubject } from '../runner/input/subject.ts'
 import { SCENARIO_FORMAT, SCENARIO_VERSION, type Scenario, UserError } from '../trial/index.ts'
-import { assertAccepted, type ManifestSource, readSubject } from './read.ts'
 
 export type { Complaint } from '../check/reading/manifest.ts'
-export type { ManifestSource } from './read.ts'
+export type { ManifestSource } from '../runner/input/subject.ts'
 
 export interface LoadOptions {
   /**
@@ -31,7 +31,8 @@ export interface LoadedManifests {
   readonly complaints: readonly Complaint[]
   /**
    * A scenario that is ready to run: the objects come up in a cluster that has room for them, and clients send requests to their
-   * Services. Workload and faults can be added: `{ ...scenario, workload: [...], faults: [...] }`.
+   * Services. Workload and faults can be added: `{ ...scenario, workload: [...], faults: [...] }`. Shrinking leaves its
+   * objects and its cluster as they are, and a failure that is kept runs with the files as they are then.
    */
   readonly scenario: Scenario
 }
@@ -63,10 +64,10 @@ export function loadManifests(
         mend: 'name other files, or look at the program that printed the text',
       })
   }
-  return { objects: read.subject.objects, complaints: read.complaints, scenario: scenarioOf(read.subject) }
+  return { objects: read.subject.objects, complaints: read.complaints, scenario: scenarioOf(read) }
 }
 
-function scenarioOf(subject: CheckSubject): Scenario {
+function scenarioOf({ subject, source }: ReadSubject): Scenario {
   const { objects, topology, programs } = subject
   return {
     format: SCENARIO_FORMAT,
@@ -77,6 +78,7 @@ function scenarioOf(subject: CheckSubject): Scenario {
     apps: {},
     programs,
     objects,
+    manifests: originOf(subject, source),
     workload: [],
     traffic: clientsFor(subject, topology, { startMicros: 20 * SECOND }),
     faults: [],

@@ -2,6 +2,7 @@
 import { printDiscovery } from './coverage.ts'
 import { codeBlock, codeSpan, markdownText, pageOf } from './markdown.ts'
 import { counted, listed } from './names.ts'
+import { printPropertyRows } from './property-rows.ts'
 import type { ReportedCampaign, ReportedFailure } from './reported.ts'
 import { duration } from './time.ts'
 
@@ -32,9 +33,10 @@ export function annotation({ file, line, endLine, title, message }: Annotation):
 
 /** One workflow command for each failure. */
 export function githubAnnotations({ failures }: ReportedCampaign): readonly string[] {
-  return failures.slice(0, ANNOTATIONS_MAXIMUM).map(({ signature, message, count, replay, file }) =>
+  return failures.slice(0, ANNOTATIONS_MAXIMUM).map(({ signature, message, count, replay, file, place }) =>
     annotation({
-      ...(file === undefined ? {} : { file, line: 1 }),
+      file: place?.path ?? file,
+      line: place?.line ?? 1,
       title: `${signature} (${count}x)`,
       message: `${message}\nreplay: ${replay}`,
     }),
@@ -62,6 +64,7 @@ export function markdownSummary(campaign: ReportedCampaign, maximumBytes?: numbe
     '',
   ]
   const parts = [head, ...failures.map(detailsOf)]
+  if (summary.properties !== undefined) parts.push([...codeBlock('text', [printPropertyRows(summary.properties)]), ''])
   if (faults.length > 0)
     parts.push([
       '| fault | injected | effect |',

@@ -15,6 +15,8 @@ export function trialLine({ trialId, result, wallMicros }: TrialRecord): string 
     steps: result.steps,
     signature: result.signature,
     violation: result.violation,
+    accepted: result.accepted,
+    notes: result.notes,
     error: result.error === undefined ? undefined : { message: result.error.message, property: result.error.property },
     faults: result.ledger.map(({ fault, kind, injected, bit, evidence }) => ({ fault, kind, injected, bit, evidence })),
   })

@@ -72,8 +72,10 @@ const LINES: Readonly<
         steps: count,
       },
       ...{ signature: text, violation, error, faults: { type: 'array', items: fault } },
+      accepted: { type: 'array', items: violation },
+      notes: { type: 'array', items: violation },
     },
-    optional: ['wallMicros', 'signature', 'violation', 'error'],
+    optional: ['wallMicros', 'signature', 'violation', 'error', 'accepted', 'notes'],
   },
   summary: {
     title: 'The end of a campaign.',
@@ -89,9 +91,14 @@ const LINES: Readonly<
         type: 'array',
         items: shape({ signature: text, count, trial: text, scenario: text, message: text }, ['message']),
       },
+      properties: {
+        type: 'array',
+        items: shape({ property: text, checked: count, held: count, reached: count, failed: count, accepted: count }),
+      },
+      notes: { type: 'array', items: shape({ property: text, trial: text, message: text, count }) },
       coverage,
     },
-    optional: ['coverage'],
+    optional: ['properties', 'notes', 'coverage'],
   },
   coverage: {
     title: 'The joint coverage of several campaigns (coverage). "without" counts trials that left no footprint.',

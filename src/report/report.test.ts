@@ -162,13 +162,13 @@ test.each([
 
 test('a reproduction holds the whole scenario', () => {
   const text = vitestFile(fakeScenario(), failed([]), [{ atMicros: 0, text: 'it began' }], {
-    propertiesModule: './own.js',
+    modules: ['./own.js'],
   })
   expect(text).toMatch(/^\/\/ {2}1\. 0:00\.000 {2}it began\n/)
   expect(text).toContain('"format": "seatrial/scenario"')
-  expect(text).toContain("import register from './own.js'")
+  expect(text).toContain("import * as own from './own.js'")
   expect(text).toContain("import { trial } from 'seatrial/vitest'")
-  expect(text).toContain(', { scenario, register })')
+  expect(text).toContain(', { scenario, modules: [own] })')
 })
 
 test('a campaign says what was waited for in vain, and which suites prove nothing of what they name', () => {

@@ -3,6 +3,7 @@
  */
 import type { Micros } from '../kernel/index.ts'
 import type { CampaignSummary, PropertyDefinition, Verdict } from '../trial/index.ts'
+import type { FilePlace } from './sarif.ts'
 
 /** A failure with one example. */
 export interface ReportedFailure {
@@ -15,6 +16,8 @@ export interface ReportedFailure {
   readonly message: string
   /** Path of the kept scenario from the root of the repository, with forward slashes; left out if none was kept. */
   readonly file?: string
+  /** The place in the user's files: the manifest of the violation's workload, or else the invariant. */
+  readonly place?: FilePlace
   /** The id of the example's trial, and the command that replays it. */
   readonly trial: string
   readonly replay: string

@@ -3,27 +3,39 @@ import { printScenario, type Scenario, type TrialResult } from '../trial/index.t
 import { printStory, type StoryLine } from './story.ts'
 
 export interface ReproductionOptions {
-  /** Module that default-exports `(registry) => void`, when the scenario needs a user's own properties. */
-  readonly propertiesModule?: string
+  /** The user's own modules, as the test imports them. */
+  readonly modules?: readonly string[]
 }
 
-/** The file's text. It holds the scenario itself, so it needs no other file. */
+/** The file's text. It holds the scenario itself, so it needs no other file but the user's modules and manifests. */
 export function vitestFile(
   scenario: Scenario,
   result: TrialResult,
   story: readonly StoryLine[],
-  options: ReproductionOptions = {},
+  { modules = [] }: ReproductionOptions = {},
 ): string {
-  const title = result.violation === undefined ? `ends as ${result.verdict}` : `${result.violation.property} holds`
-  const own = options.propertiesModule
+  const paths = scenario.manifests?.paths ?? []
+  const property =
+    result.violation?.property ?? (paths.length > 0 && result.error === undefined ? scenario.properties[0] : undefined)
+  const title = property === undefined ? `ends as ${result.verdict}` : `${property} holds`
+  const names = modules.map((_, index) => (index === 0 ? 'own' : `own${index + 1}`))
+  const imports = modules.map((module, index) => `import * as ${names[index]} from ${quoted(module)}\n`).join('')
+  const remark =
+    paths.length === 0
+      ? 'Remove "defects" to see it pass where a historical bug was switched on.'
+      : `The test reads ${paths.join(' ')} again, and runs these steps on what it finds there.`
   return `${comment(printStory(story))}
 import { trial } from 'seatrial/vitest'
-${own === undefined ? '' : `import register from '${own}'\n`}
-// Trace hash when it was found: ${result.traceHash}. Remove "defects" to see it pass where a historical bug was switched on.
+${imports}
+${comment(`Trace hash when it was found: ${result.traceHash}. ${remark}`)}
 const scenario = ${printScenario(scenario).trimEnd()}
 
-trial(${JSON.stringify(title)}, { scenario${own === undefined ? '' : ', register'} })
+trial(${JSON.stringify(title)}, { scenario${names.length === 0 ? '' : `, modules: [${names.join(', ')}]`} })
 `
+}
+
+function quoted(text: string): string {
+  return `'${text.replaceAll(/['\\]/g, (character) => `\\${character}`)}'`
 }
 
 function comment(text: string): string {

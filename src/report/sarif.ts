@@ -124,16 +124,17 @@ function ruleOf({ property }: ReportedFailure): string {
 
 function resultOf(failure: ReportedFailure) {
   const { signature, message, count, trial, replay, story, file } = failure
-  // The failure has no line of code, so it is reported at the folder of its scenario. The file's name contains a hash, which
-  // changes.
+  // A failure of a built-in suite has no line in the user's files, so it is reported at the folder of its scenario. The file's
+  // name contains a hash, which changes.
   const path = file?.slice(0, Math.max(0, file.lastIndexOf('/'))) || FINDINGS_FOLDER
-  const place: FilePlace = { path, line: 1, column: 1, endColumn: 1 }
+  const place: FilePlace = failure.place ?? { path, line: 1, column: 1, endColumn: 1 }
+  const primaryLocationLineHash = place.lineHash ?? `${hash64(signature)}:1`
   return {
     ruleId: ruleOf(failure),
     level: 'error',
     message: { text: `${sarifText(message)} (${counted(count, 'trial')}; replay: ${replay})` },
     locations: [sarifLocation(place)],
-    partialFingerprints: { primaryLocationLineHash: `${hash64(signature)}:1`, 'seatrialSignature/v1': signature },
+    partialFingerprints: { primaryLocationLineHash, 'seatrialSignature/v1': signature },
     ...codeFlows(story, place),
     properties: { trial, count, signature, scenario: file },
   }

@@ -1,14 +1,28 @@
 /** The messages between workers and their parent. Plain data, since they cross threads and processes. */
+import type { Project } from '../check/fuzz/project.ts'
 import type { Observed, ObserveOptions } from '../check/observe/observe.ts'
 import type { KubeObject } from '../objects/index.ts'
 import type { Explanation, ExportFormat, LifeLine, ObjectName, StoryLine } from '../report/index.ts'
 import type { PageRecording, PageRecordingRequest } from '../report/page/record.ts'
 import type { Scenario, TrialId, TrialResult } from '../trial/index.ts'
+import type { SelectionFlags } from './selection.ts'
 
 /** The sources of a worker's registry, besides the built-in ones. */
 export interface WorkerSetup {
   /** Paths of the user's own modules. */
   readonly propertiesFiles?: readonly string[]
+  /** The choice of properties in a campaign. Default: scenarios are checked for those that they name. */
+  readonly selection?: SelectionFlags
+  readonly manifests?: ManifestsSetup
+}
+
+/** The suites that are made of the user's manifests. */
+export interface ManifestsSetup {
+  /** By the id of its suite. */
+  readonly projects: Readonly<Record<string, Project>>
+  /** The words of `--operations` and `--faults`. */
+  readonly operations?: readonly string[] | undefined
+  readonly faults?: readonly string[] | undefined
 }
 
 export interface TrialsJob {

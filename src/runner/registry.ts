@@ -5,6 +5,7 @@ import { register } from 'node:module'
 import { relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { standardRegistry } from '../standard-registry.ts'
+import { familyOf } from '../trial/scenario/choose-properties.ts'
 import type { Registry } from '../trial/scenario/registry.ts'
 import { UserError } from '../trial/scenario/user-error.ts'
 import { boundAdded, knownOf } from './bounded.ts'
@@ -30,12 +31,9 @@ export async function loadRegistry(files: readonly string[] = []): Promise<Regis
   return registry
 }
 
-let builtIn: ReadonlySet<string> | undefined
-
 /** The ids of the properties that are not built in, in the order of registration. */
 export function ownPropertiesOf(registry: Registry): string[] {
-  builtIn ??= new Set(standardRegistry().properties.keys())
-  return [...registry.properties.keys()].filter((id) => builtIn?.has(id) !== true)
+  return [...registry.properties.keys()].filter((id) => familyOf(registry, id) === 'own')
 }
 
 /** @throws UserError if there is no such file */
@@ -66,8 +64,7 @@ async function loadTypeScript(): Promise<void> {
   // A user who has tsx may rely on its ways to find files: imports without an ending, paths of tsconfig.json.
   const tsx = await import('tsx/esm/api').catch(() => undefined)
   tsx?.register()
-  const { HOOKS_URL } = await import('./typescript-hooks.ts')
-  register(HOOKS_URL)
+  register('./typescript-hooks.js', import.meta.url)
 }
 
 /** Turns an error of the user's module into a UserError with the line where it was thrown. */

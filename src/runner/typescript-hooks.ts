@@ -5,13 +5,11 @@
 import { readFile } from 'node:fs/promises'
 import type { LoadHook } from 'node:module'
 import { fileURLToPath } from 'node:url'
-
-export const HOOKS_URL = import.meta.url
+import { transform } from 'sucrase'
 
 export const load: LoadHook = async (url, context, next) => {
   if (!/^file:[^?]*\.m?ts(\?|$)/.test(url)) return next(url, context)
   const filePath = fileURLToPath(url)
-  const { transform } = await import('sucrase')
   // Lines stay where they are, so errors and formulas name the right ones.
   const { code } = transform(await readFile(filePath, 'utf8'), {
     transforms: ['typescript'],

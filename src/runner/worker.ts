@@ -16,7 +16,7 @@ import {
   type WorkerSetup,
 } from './jobs.ts'
 import { perform } from './perform.ts'
-import { loadRegistry } from './registry.ts'
+import { prepare } from './setup.ts'
 
 interface WorkerData {
   readonly setup: WorkerSetup
@@ -46,7 +46,7 @@ function refusal(error: unknown): RefusedError {
 
 async function start(setup: WorkerSetup): Promise<void> {
   say({ kind: 'loading' })
-  const registry = await loadRegistry(setup.propertiesFiles)
+  const { registry } = await prepare(setup)
   const speakers = [...registry.properties.keys(), ...[...registry.faults.keys()].map((kind) => `fault ${kind}`)]
   const numbers = new Map(speakers.map((speaker, index) => [speaker, index + 1]))
   process.on('unhandledRejection', (reason) =>

@@ -47,6 +47,7 @@ export {
   seedAt,
   seedsOf,
 } from './campaign/plan.ts'
+export type { PropertyRow } from './campaign/property-tally.ts'
 export { type Judgement, judgeCorpus, type Rerun, withMoreTime } from './campaign/prune.ts'
 export { type Found, type SearchOptions, type SearchOutcome, search } from './campaign/search.ts'
 export {
@@ -97,13 +98,15 @@ export {
 } from './run/play.ts'
 export { runScenario } from './run/run.ts'
 export { type About, aboutOf, groupOf, shapeOf } from './scenario/about.ts'
+export { coversObject } from './scenario/accepted.ts'
 export { canonicalText, hash64 } from './scenario/canonical.ts'
 export { assertRunnable, mistakesOf, type ScenarioMistake } from './scenario/check.ts'
-export { chooseProperties, familyOf } from './scenario/choose-properties.ts'
+export { chooseProperties, familyOf, fitsPattern } from './scenario/choose-properties.ts'
 export type { Footprint, Strike } from './scenario/footprint.ts'
 export { type Item, itemsOf, withItems } from './scenario/items.ts'
 export { withKinds } from './scenario/kinds.ts'
 export { namesIn } from './scenario/names-in.ts'
+export type { ManifestFlags, ManifestOrigin } from './scenario/origin.ts'
 export { parseKept, parseScenario, printScenario, scenarioIdOf } from './scenario/parse.ts'
 export {
   type ActiveFault,
@@ -120,7 +123,14 @@ export {
   type Violation,
 } from './scenario/registry.ts'
 export type { FoundViolation, LedgerEntry, TimedFact, TrialError, TrialResult, Verdict } from './scenario/result.ts'
-export { type FaultStep, SCENARIO_FORMAT, SCENARIO_VERSION, type Scenario } from './scenario/scenario.ts'
+export {
+  type AcceptedViolation,
+  type FaultStep,
+  SCENARIO_FORMAT,
+  SCENARIO_VERSION,
+  type Scenario,
+  type Sequence,
+} from './scenario/scenario.ts'
 export { SCENARIO_SCHEMA } from './scenario/schema.ts'
 export { signatureOf, subjectKind } from './scenario/signature.ts'
 export { nearest, nearestByLastPart, probably, suggest, UserError, type UserErrorParts } from './scenario/user-error.ts'

@@ -10,6 +10,7 @@ import { judge, judgeAgain } from './judge.ts'
 import { type Matching, toHold, toSurvive, vainOf } from './matchers.ts'
 import { planOf, type TrialOptions } from './plan.ts'
 import { type Site, siteOf } from './site.ts'
+import { withTodaysManifests } from './todays-scenario.ts'
 
 export type { Load } from './load.ts'
 export type { Occasion } from './manifest-trials.ts'
@@ -49,7 +50,7 @@ function define(make: typeof test | typeof test.only | typeof test.skip) {
 
 /** Runs the trials of one test. @throws Error for a failure, UserError for a mistake */
 async function sail(title: string, options: TrialOptions, context: TestContext, site: Site): Promise<void> {
-  const plan = planOf(title, options)
+  const plan = planOf(title, await withTodaysManifests(options))
   const judgement = judge(plan)
   const failure = (await judgeAgain(plan, judgement)) ?? judgement.failure
   for (const remark of [...(plan.remarks ?? []), ...judgement.remarks])

@@ -1,6 +1,7 @@
 /** Trials of a user's manifests. What happens to the objects comes from the occasions of `seatrial check`, or from the test. */
 import { resolve } from 'node:path'
 import fc, { type Arbitrary } from 'fast-check'
+import { originOf } from '../check/fuzz/project.ts'
 import { OCCASIONS, occasionNamed } from '../check/occasions/index.ts'
 import type { Occasion as CheckOccasion } from '../check/occasions/occasion.ts'
 import { assertCheckable } from '../check/reading/checkable.ts'
@@ -10,7 +11,7 @@ import { acceptedBy } from '../check/settings/index.ts'
 import { scenarioWith } from '../check/subject/part.ts'
 import { behind } from '../check/subject/subject.ts'
 import type { TrafficClient, WorkloadStep } from '../cluster/index.ts'
-import { assertAccepted, type ManifestSource, type ReadSubject, readSubject } from '../manifests/read.ts'
+import { assertAccepted, type ManifestSource, type ReadSubject, readSubject } from '../runner/input/subject.ts'
 import {
   assertRunnable,
   parseScenario,
@@ -99,6 +100,7 @@ export function manifestTrials(registry: Registry, options: ManifestOptions, jud
   const read = subjectOf(manifests, folder, judged.seed)
   const { subject, complaints } = read
   const { objects, topology, programs, workloads, services } = subject
+  const origin = originOf(subject, read.source)
   const clients = load === undefined ? undefined : clientsOf(load, objects, topology)
   const remarks = complaints.filter(({ severity }) => severity === 'warning').map(printComplaint)
   const clientsNow = (kept: Scenario) => (clients === undefined ? {} : { traffic: renewedClients(kept, clients) })
@@ -106,23 +108,35 @@ export function manifestTrials(registry: Registry, options: ManifestOptions, jud
     if (clients !== undefined) assertSound(stepsArbitrary(registry, subject, [], { clients }), registry)
     const runs = { ...judged, occasions: occasions ?? (faults && BESIDE_FAULTS.map(occasionOf)), clients, faults }
     return {
-      runs: () => runsOf(registry, subject, { ...runs, isAccepted: acceptance(read) }),
+      *runs() {
+        for (const run of runsOf(registry, subject, { ...runs, isAccepted: acceptance(read) }))
+          yield run.scenario === undefined ? run : { ...run, scenario: { ...run.scenario, manifests: origin } }
+      },
       servesClients: false,
       remarks,
-      renewed: (kept) => ({ ...scenarioWith(kept, objects), topology, programs, ...clientsNow(kept) }),
+      renewed: (kept) => ({
+        ...scenarioWith(kept, objects),
+        manifests: origin,
+        topology,
+        programs,
+        ...clientsNow(kept),
+      }),
     }
   }
   const workload = workloadOf(steps, objects, topology, folder)
   const scenarios = stepsArbitrary(registry, subject, workload, { faults, clients })
   const sample = assertSound(scenarios, registry)
   return {
-    steps: scenarios,
+    steps: scenarios.map((scenario) => ({ ...scenario, manifests: origin })),
     servesClients:
       sample.properties.includes(REQUESTS_SURVIVE) && services.some((service) => behind(service, workloads).length > 0),
     remarks,
     renewed: (kept) => ({
       ...kept,
-      ...{ objects, topology, programs },
+      objects,
+      topology,
+      programs,
+      manifests: origin,
       ...renewedSteps(kept, workload),
       ...clientsNow(kept),
     }),

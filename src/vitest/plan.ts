@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import type { Arbitrary } from 'fast-check'
 import { BoundedArbitrary, boundAdded, knownOf } from '../runner/bounded.ts'
 import { readText } from '../runner/disk/files.ts'
+import { type OwnModule, registerModule } from '../runner/register-module.ts'
 import { standardRegistry } from '../standard-registry.ts'
 import {
   assertRunnable,
@@ -25,6 +26,8 @@ export interface JudgingOptions {
   readonly properties?: readonly (string | PropertyDefinition)[]
   /** Adds faults, properties and suites of your own to the built-in ones. */
   readonly register?: (registry: Registry) => void
+  /** Modules as `--properties` takes them: `import * as own from './two-zones.ts'`, then `modules: [own]`. */
+  readonly modules?: readonly OwnModule[]
   /** Historical bugs to switch on, by id. */
   readonly defects?: readonly string[]
   /** A 32-bit integer. Default: 1. */
@@ -87,7 +90,17 @@ export interface Plan {
 
 const KNOWN: readonly string[] = [
   ...['manifests', 'when', 'steps', 'load', 'faults', 'suite', 'scenario', 'scenarios', 'timeout'],
-  ...['properties', 'register', 'defects', 'seed', 'trials', 'maximumShrinkExecutions', 'watchdogMillis', 'dir'],
+  ...[
+    'properties',
+    'register',
+    'modules',
+    'defects',
+    'seed',
+    'trials',
+    'maximumShrinkExecutions',
+    'watchdogMillis',
+    'dir',
+  ],
 ]
 const OF_MANIFESTS = ['when', 'steps', 'load', 'faults'] as const
 const SOURCES = ['manifests', 'suite', 'scenario', 'scenarios'] as const
@@ -112,6 +125,7 @@ export function planOf(title: string, options: TrialOptions): Plan {
   const known = knownOf(registry)
   const builtIn = new Set(registry.properties.keys())
   options.register?.(registry)
+  for (const module of options.modules ?? []) registerModule(registry, module)
   boundAdded(registry, known)
   const { properties, defects = [] } = options
   const general = registry.propertiesFor([]).map(({ id }) => id)
@@ -138,7 +152,10 @@ export function planOf(title: string, options: TrialOptions): Plan {
     maximumShrinkExecutions: whole(options.maximumShrinkExecutions ?? 300, 'maximumShrinkExecutions', 0, 1_000_000),
     watchdogMillis: whole(options.watchdogMillis ?? 30_000, 'watchdogMillis', 1, 86_400_000),
     dir: resolve(options.dir ?? '.seatrial'),
-    isStandard: options.register === undefined && properties?.every((one) => typeof one === 'string') !== false,
+    isStandard:
+      options.register === undefined &&
+      options.modules === undefined &&
+      properties?.every((one) => typeof one === 'string') !== false,
     ...sourcesOf(title, options, registry, held, {
       name: title,
       seed,
@@ -198,7 +215,7 @@ function sourcesOf(
   return { fixed: [one], sources: [], name: undefined, renewed: held }
 }
 
-function readScenario(scenario: NonNullable<TrialOptions['scenario']>): Scenario {
+export function readScenario(scenario: NonNullable<TrialOptions['scenario']>): Scenario {
   return typeof scenario === 'string'
     ? parseScenario(readText(resolve(scenario)), scenario)
     : parseScenario(printScenario(scenario as Scenario), 'scenario')

@@ -3,8 +3,8 @@
  * step of the scenario's workload, or several if it applies several objects.
  */
 import { namesOf, type Topology, type WorkloadStep } from '../cluster/index.ts'
-import type { ManifestSource } from '../manifests/read.ts'
 import type { KubeObject } from '../objects/index.ts'
+import type { ManifestSource } from '../runner/input/subject.ts'
 import { probably, UserError } from '../trial/index.ts'
 import { identityOf } from './targets.ts'
 import { momentOf, type Time } from './times.ts'

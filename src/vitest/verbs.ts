@@ -1,7 +1,7 @@
 /** The verbs of short steps, one row each: which members they take, and the steps of a workload that they become. */
 import { STEP_RESOURCES, stepResourceOf, type WorkloadStep } from '../cluster/index.ts'
-import { assertAccepted, type ManifestSource, readObjects } from '../manifests/read.ts'
 import { type KubeObject, RESOURCES, type Resource } from '../objects/index.ts'
+import { assertAccepted, type ManifestSource, readObjects } from '../runner/input/subject.ts'
 import { UserError } from '../trial/index.ts'
 import { anyNamed, identityOf, namespaceOf, nodeNamed, objectNamed, oneNamed } from './targets.ts'
 

@@ -38,7 +38,7 @@ interface Known {
 
 export class DataWatch {
   readonly #cluster: Cluster
-  readonly #fromMicros: Micros
+  #fromMicros: Micros
   readonly #objects: readonly KubeObject[]
   readonly #known = new Map<string, Known>()
 
@@ -64,6 +64,11 @@ export class DataWatch {
     cluster.kernel.subscribe('host-crashed', ({ host }) =>
       onEnd((_id, podKey) => cluster.truth.get('pods', podKey)?.spec.nodeName === host),
     )
+  }
+
+  /** Moves the moment of the first disturbance forward, for runs that do not know it in advance. */
+  disturbedAt(atMicros: Micros): void {
+    this.#fromMicros = Math.min(this.#fromMicros, atMicros)
   }
 
   /** Data that was there before anything happened, and that no pod of the workload has now. */

@@ -37,6 +37,9 @@ export class RequestsWatch {
   /** When a Service that programs depend on last had no ready pod. */
   readonly #awayAt = new Map<string, Micros>()
 
+  /** Called for each lost request, with the pod that it went to. */
+  onLoss: ((request: RequestFinished, cause: LossCause, pod: PodSeen | undefined) => void) | undefined
+
   /** Ignores requests that began before `fromMicros`. */
   constructor(
     cluster: Cluster,
@@ -145,6 +148,7 @@ export class RequestsWatch {
     const { client, from, outcome, backend } = request
     const pod = backend === '' ? undefined : this.#pods.at(backend.slice(0, backend.lastIndexOf(':')))
     const cause = this.#causeOf(request, pod)
+    this.onLoss?.(request, cause, pod)
     const protocol = this.#udpClients.has(client) ? 'UDP' : 'TCP'
     const name = `${cause} ${from} ${protocol} ${outcome}`
     const known = counted.groups.get(name)

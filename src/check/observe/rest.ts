@@ -81,7 +81,7 @@ function longestStop(workloads: readonly Workload[], programs: Scenario['program
 /**
  * The longest time from the start of a pod until it can be ready: the start of its programs and the initial delays of its probes.
  */
-function longestStart(workloads: readonly Workload[], programs: Scenario['programs'] = {}): Micros {
+export function longestStart(workloads: readonly Workload[], programs: Scenario['programs'] = {}): Micros {
   const delays = workloads.flatMap(({ pod }) =>
     pod.containers.flatMap(({ readinessProbe, startupProbe }) => [
       (readinessProbe?.initialDelaySeconds ?? 0) * SECOND,
@@ -95,7 +95,7 @@ function longestStart(workloads: readonly Workload[], programs: Scenario['progra
  * The longest start of a program without a readinessProbe. Its pod counts as ready meanwhile, and the API does not show when the
  * program is up.
  */
-function longestUnseenStart(workloads: readonly Workload[], programs: Scenario['programs'] = {}): Micros {
+export function longestUnseenStart(workloads: readonly Workload[], programs: Scenario['programs'] = {}): Micros {
   const starts = workloads.flatMap(({ key, pod }) =>
     pod.containers
       .filter(({ readinessProbe }) => readinessProbe === undefined)

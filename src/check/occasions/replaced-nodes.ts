@@ -132,11 +132,11 @@ export function evicts(occasion: string): boolean {
 }
 
 /** The cluster with a machine for each of these nodes that is like it and in its zone. The other nodes keep their names. */
-function withSuccessors(topology: Topology, nodes: readonly string[]): Topology {
+export function withSuccessors(topology: Topology, nodes: readonly string[], joinMicros?: Micros): Topology {
   const { nodePools = [{ nodes: topology.nodes, capacity: topology.nodeCapacity }] } = topology
   const successors = nodes.map((node): NodePool => {
     const { capacity, labels, taints, pool } = machineOf(topology, node)
-    const startMicros = nodePools[pool]?.more?.startMicros ?? SURGE_MICROS
+    const startMicros = joinMicros ?? nodePools[pool]?.more?.startMicros ?? SURGE_MICROS
     return { nodes: 0, capacity, labels, taints, more: { nodes: 1, startMicros, forUpgrades: true } }
   })
   return { ...topology, nodes: topology.nodes + nodes.length, nodePools: [...nodePools, ...successors] }

@@ -85,7 +85,10 @@ export const badVersion: Occasion = {
 }
 
 /** Another pod of a StatefulSet would have other data, and one that locks its folder lets no other in. */
-function mustBeAlone(workload: Workload, { single, objects }: CheckSubject): boolean {
+export function mustBeAlone(
+  workload: Workload,
+  { single, objects }: Pick<CheckSubject, 'single' | 'objects'>,
+): boolean {
   if (workload.recreates || workload.keepsNames || single?.has(workloadId(workload)) === true) return true
   return dataFoldersOf(workload, objects).some(({ program }) => program.locks === true)
 }

@@ -1,7 +1,8 @@
 /** Accepted findings: which entry covers a finding, and how `--accept-all` adds new entries to a file that people maintain. */
 import { expect, test } from 'vitest'
+import { fitsPattern } from '../../trial/index.ts'
 import { acceptedBy, endedAcceptances } from './accepted.ts'
-import { globMatches, pathMatches } from './matching.ts'
+import { pathMatches } from './matching.ts'
 import { parseSettings } from './parse.ts'
 import { withAccepted } from './with-accepted.ts'
 
@@ -17,7 +18,7 @@ test.each([
   ['*b*b*', 'ab', false],
   ['**', '', true],
 ])('%s covers %s: %s', (pattern, name, expected) => {
-  expect(globMatches(pattern, name)).toBe(expected)
+  expect(fitsPattern(name, pattern)).toBe(expected)
 })
 
 test('paths match part by part', () => {

@@ -2,9 +2,8 @@
  * Findings that a user accepts: which entry covers a finding, and which entries have expired. Days are texts such as
  * `2027-03-01`.
  */
-import type { UserErrorParts } from '../../trial/index.ts'
+import { coversObject, type UserErrorParts } from '../../trial/index.ts'
 import type { AcceptedFinding, Settings } from '../settings.ts'
-import { globMatches } from './matching.ts'
 
 /**
  * The entry that accepts a finding today, if any.
@@ -19,6 +18,14 @@ export function acceptedBy(
   return settings.accepted.find(
     (entry) => entry.finding === finding && !hasEnded(entry, today) && coversObject(entry.object, object),
   )
+}
+
+/** The entries whose last day is not over. */
+export function acceptancesInForce(
+  { accepted }: Pick<Settings, 'accepted'>,
+  today: string,
+): readonly AcceptedFinding[] {
+  return accepted.filter((entry) => !hasEnded(entry, today))
 }
 
 /** One note for each entry whose last day is over. */
@@ -38,11 +45,4 @@ export function endedAcceptances(
 
 function hasEnded({ until }: AcceptedFinding, today: string): boolean {
   return until !== undefined && until < today
-}
-
-function coversObject(pattern: string, object: string): boolean {
-  const [name = '', kind] = pattern.trim().split(/\s+/).toReversed()
-  const [objectName = '', objectKind] = object.trim().split(/\s+/).toReversed()
-  if (kind !== undefined && objectKind !== undefined && kind.toLowerCase() !== objectKind.toLowerCase()) return false
-  return globMatches(name, objectName)
 }

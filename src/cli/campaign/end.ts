@@ -1,5 +1,5 @@
 /** Prints the end of a campaign on a terminal: failures first, then the rest in a few lines, or in full on request. */
-import { counted, listed, percent, printSummary } from '../../report/index.ts'
+import { counted, listed, percent, printPropertyRows, printSummary } from '../../report/index.ts'
 import type { CampaignSummary } from '../../trial/index.ts'
 
 export interface EndFlags {
@@ -25,7 +25,8 @@ export function endInWords(
     flags.verbose === true || flags.coverage === true
       ? printSummary(rest, wallMicros, layout)
       : [printSummary(shortened(rest, flags.strict === true), wallMicros, layout), countsOf(summary)].join('\n')
-  return failures === '' ? text : `${failures}\n\n${text}`
+  const rows = summary.properties === undefined ? '' : printPropertyRows(summary.properties)
+  return [failures, text, rows].filter((part) => part !== '').join('\n\n')
 }
 
 const NAMED_SUITES = 5

@@ -126,7 +126,7 @@ export async function investigate(
     prepareFolder(session.dir)
     keepScenario(corpusFolder(folder), scenario, signature, about)
     options.keeper?.replaced(signature, scenarioFile)
-    if (session.writesTests) writeTestFile(session, testFile, { scenario, result, story })
+    if (session.writesTests) writeTestFile(session, testFile, { scenario, signature, result, story })
   } catch (error) {
     if (!(error instanceof UserError)) throw error
     unsaved = error

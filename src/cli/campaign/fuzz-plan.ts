@@ -9,16 +9,16 @@ import { JOURNAL_ENDING, type JournalHead, journalName, type Past, readJournal }
 import { parseHead } from '../../runner/journal/journal-line.ts'
 import { ownModuleOf, propertiesFlags } from '../../runner/own-modules.ts'
 import { parseBudget, parseCount, parseRate, parseSeed, parseShard } from '../../runner/parse-values.ts'
-import type { Session, SessionFlags } from '../../runner/session.ts'
+import type { Session } from '../../runner/session.ts'
 import { printShard, RETIRED_STRATEGIES, type Shard, STRATEGIES, suggest, UserError } from '../../trial/index.ts'
 import type { OutputFlags } from './outputs.ts'
+import { type Target, type TargetFlags, wordsOf } from './target.ts'
 
-export interface FuzzFlags extends SessionFlags, OutputFlags {
+export interface FuzzFlags extends TargetFlags, OutputFlags {
   readonly budget?: string
   readonly trials?: string
   readonly seed?: string
   readonly suites?: readonly string[]
-  readonly defects?: readonly string[]
   readonly shard?: string
   readonly strategy?: string
   readonly resume?: boolean
@@ -82,7 +82,9 @@ function assertChance(strategy: string | undefined): void {
 }
 
 /** @throws UserError for flags that make no sense, or nothing to go on with */
-export function planFuzz(session: Session, flags: FuzzFlags): FuzzPlan {
+export function planFuzz(target: Target, flags: FuzzFlags): FuzzPlan {
+  const { session, manifests } = target
+  const words = wordsOf(target, flags)
   const budgetMicros = flags.budget === undefined ? undefined : parseBudget(flags.budget, '--budget')
   const trials = flags.trials === undefined ? undefined : parseCount(flags.trials, '--trials')
   const rate =
@@ -96,9 +98,21 @@ export function planFuzz(session: Session, flags: FuzzFlags): FuzzPlan {
         : parseSeed(flags.seed)
   const wanted = flags.strategy === undefined ? undefined : knownStrategy(flags.strategy)
   if (rate !== undefined) assertChance(wanted)
+  if (manifests !== undefined && wanted !== undefined && wanted !== PLAIN)
+    throw new UserError({
+      what: 'trials of manifests are drawn at random: other strategies add faults that no manifest could withstand',
+      where: '--strategy',
+      mend: 'leave it out',
+    })
   const folder = join(session.dir, 'campaigns')
   if (flags.resume === true) {
-    const past = latest(session, folder, { ...flags, shard, seed, strategy: wanted })
+    const past = latest(session, folder, { ...flags, shard, seed, strategy: wanted, words })
+    if (past.head.manifestsHash !== manifests?.hash)
+      throw new UserError({
+        what: 'the manifests or their settings have changed since the campaign began',
+        where: '--resume',
+        mend: 'begin a new campaign without --resume',
+      })
     const left = past.head.budgetMicros === undefined ? undefined : past.head.budgetMicros - past.usedMicros
     const more = budgetMicros ?? (trials === undefined ? left : undefined)
     const newStateRate = rate ?? past.head.newStateRate
@@ -118,16 +132,19 @@ export function planFuzz(session: Session, flags: FuzzFlags): FuzzPlan {
       where: 'seatrial fuzz',
       mend: 'say how long: --budget 10m of real time, --trials 5000, --until-new-state-rate 0.05, or --resume to go on with the last campaign',
     })
-  const strategy = wanted ?? PORTFOLIO_STRATEGY
+  const strategy = wanted ?? (manifests === undefined ? PORTFOLIO_STRATEGY : PLAIN)
   const head: JournalHead = {
     type: 'campaign',
     format: 'seatrial/journal',
     version: 1,
     release: packageVersion(),
     seed: seed ?? randomInt(0x7fff_ffff),
-    suites: flags.suites ?? [...session.registry.suites.keys()],
+    suites: target.suites,
     defects: flags.defects ?? [],
     shard: shard ?? WHOLE,
+    seeds: 'hashed',
+    ...(words.length === 0 ? {} : { words }),
+    ...(manifests && { manifestsHash: manifests.hash }),
     ...(strategy === PLAIN ? {} : { strategy }),
     properties: [...session.registry.properties.keys()],
     ...ownModuleOf(session),
@@ -178,6 +195,7 @@ interface Wanted {
   readonly seed: number | undefined
   readonly shard: Shard | undefined
   readonly strategy: string | undefined
+  readonly words: readonly string[]
   readonly suites?: readonly string[]
   readonly defects?: readonly string[]
 }
@@ -196,6 +214,7 @@ function latest(session: Session, folder: string, wanted: Wanted): Past {
       same(wanted.strategy, presentStrategy(head.strategy ?? PLAIN)) &&
       same(wanted.suites, head.suites) &&
       same(wanted.defects, head.defects) &&
+      same(wanted.words, head.words ?? []) &&
       propertiesFlags(head) === own,
   )
   if (fitting === undefined)
@@ -204,8 +223,8 @@ function latest(session: Session, folder: string, wanted: Wanted): Past {
         heads.length === 0
           ? 'there is no campaign to go on with'
           : heads.length === 1
-            ? `the one campaign there does not have these flags; it ${wordsOf(heads[0]?.head)}`
-            : `none of the ${heads.length} campaigns there has these flags; the last one ${wordsOf(heads[0]?.head)}`,
+            ? `the one campaign there does not have these flags; it ${flagsOf(heads[0]?.head)}`
+            : `none of the ${heads.length} campaigns there has these flags; the last one ${flagsOf(heads[0]?.head)}`,
       where: `--resume ${shown}`,
       mend: 'give the flags of that campaign, or begin a new one without --resume',
     })
@@ -220,10 +239,10 @@ function latest(session: Session, folder: string, wanted: Wanted): Past {
   return past
 }
 
-function wordsOf(head: JournalHead | undefined): string {
+function flagsOf(head: JournalHead | undefined): string {
   if (head === undefined) return 'cannot be read'
   const own = head.propertiesFile === undefined ? '' : ` and${propertiesFlags(head)}`
-  return `had --seed ${head.seed}, --shard ${printShard(head.shard)}, --strategy ${head.strategy ?? PLAIN}, ${counted(head.suites.length, 'suite')}${own}`
+  return `had --seed ${head.seed}, --shard ${printShard(head.shard)}, --strategy ${head.strategy ?? PLAIN}, ${counted(head.suites.length, 'suite')}${own}${head.words === undefined ? '' : `, and ${head.words.join(' ')}`}`
 }
 
 /** Names of journals, the one that was written to last first. */

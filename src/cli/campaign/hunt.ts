@@ -17,7 +17,7 @@ import type { Io } from '../terminal/io.ts'
 import { startProgress } from '../terminal/progress.ts'
 import { findabilityWords } from './findability.ts'
 import { investigate, printFinding } from './findings.ts'
-import { INTERRUPTED_STATUS } from './run.ts'
+import { INTERRUPTED_STATUS } from './status.ts'
 
 export interface HuntFlags extends SessionFlags {
   readonly seed?: string

@@ -18,10 +18,12 @@ import { assertWritable, refused, writeTextAtomically } from '../../runner/disk/
 import { pathFromRoot, repositoryRoot } from '../../runner/disk/repository.ts'
 import { packageVersion } from '../../runner/disk/version.ts'
 import type { Keeper } from '../../runner/journal/keeper.ts'
-import type { Session } from '../../runner/session.ts'
 import { type CampaignSummary, type FailureGroup, UserError } from '../../trial/index.ts'
+import { locator } from '../locator.ts'
 import type { Io } from '../terminal/io.ts'
 import type { Finding } from './findings.ts'
+import { placeOfFailure } from './places.ts'
+import type { Target } from './target.ts'
 
 export interface OutputFlags {
   readonly junit?: string
@@ -70,7 +72,8 @@ export function isForGithub({ environment }: Io, { github }: OutputFlags): boole
  * Writes the requested outputs, and in GitHub Actions also annotations and a job summary unless they are turned off. @throws
  * UserError
  */
-export function writeOutputs(session: Session, flags: OutputFlags, outcome: Outcome): void {
+export function writeOutputs(target: Target, flags: OutputFlags, outcome: Outcome): void {
+  const { session } = target
   const { io } = session
   const { folder } = io
   const forGithub = isForGithub(io, flags)
@@ -82,7 +85,7 @@ export function writeOutputs(session: Session, flags: OutputFlags, outcome: Outc
     release: packageVersion(),
     summary,
     wallMicros,
-    failures: summary.failures.map((group) => reported(session, group, told.get(group.signature), keeper)),
+    failures: summary.failures.map((group) => reported(target, group, told.get(group.signature), keeper)),
     properties: [...session.registry.properties.values()],
   }
   if (flags.junit !== undefined) writeTextAtomically(resolve(folder, flags.junit), junitXml(campaign))
@@ -107,16 +110,12 @@ export function tellGithub(io: Io, annotations: readonly string[], page: (maximu
   }
 }
 
-function reported(
-  session: Session,
-  group: FailureGroup,
-  finding: Finding | undefined,
-  keeper: Keeper,
-): ReportedFailure {
+function reported(target: Target, group: FailureGroup, finding: Finding | undefined, keeper: Keeper): ReportedFailure {
   const { signature, count, first } = group
   const result = finding?.result ?? first.result
   const property = result.violation?.property ?? result.error?.property
-  const { folder } = session.io
+  const { folder } = target.session.io
+  const place = placeOfFailure(target, first.trialId, result)
   const file = finding === undefined || finding.unsaved !== undefined ? keeper.fileOf(signature) : finding.scenarioFile
   const entry = first.trialId.startsWith('corpus/') ? first.trialId.slice('corpus/'.length) : first.trialId
   return {
@@ -126,6 +125,7 @@ function reported(
     count,
     message: result.violation?.message ?? result.error?.message ?? result.verdict,
     ...(file === undefined ? {} : { file: pathFromRoot(repositoryRoot(folder), folder, file) }),
+    place: place && locator(folder)(place),
     trial: first.trialId,
     replay: finding?.replayCommand ?? `npx seatrial replay ${entry}`,
     story: finding === undefined ? [] : printStory(finding.story.slice(-STORY_LINES_MAXIMUM)).split('\n'),

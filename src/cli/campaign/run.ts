@@ -1,113 +1,84 @@
-/** `seatrial run`: a fixed number of trials of each suite under a seed. The result is the same on every machine. */
+/** `seatrial run`: a fixed number of trials of each suite, or of the user's manifests, under a seed. The result is the same on every machine. */
 import { summaryLine, trialLine } from '../../report/index.ts'
 import { driveBlocks } from '../../runner/drive.ts'
 import { Keeper } from '../../runner/journal/keeper.ts'
 import { parseCount, parseSeed } from '../../runner/parse-values.ts'
-import { openSession, type Session, type SessionFlags } from '../../runner/session.ts'
-import {
-  type Block,
-  Campaign,
-  type CampaignSummary,
-  exitStatusOf,
-  omissionsOf,
-  suggest,
-  UserError,
-} from '../../trial/index.ts'
+import type { Session } from '../../runner/session.ts'
+import { type Block, Campaign, type CampaignSummary, UserError } from '../../trial/index.ts'
 import { writeCampaignPage } from '../page.ts'
 import type { Io } from '../terminal/io.ts'
 import { startProgress } from '../terminal/progress.ts'
 import { type EndFlags, endInWords } from './end.ts'
 import { type Finding, findingLine, investigateInSight, printFinding } from './findings.ts'
+import { judgeOf, reportNotes } from './notes.ts'
 import { assertOutputs, type OutputFlags, writeOutputs } from './outputs.ts'
+import { adviceOn } from './places.ts'
+import { campaignStatus } from './status.ts'
+import { openTarget, type Target, type TargetFlags } from './target.ts'
 
-export interface RunFlags extends SessionFlags, OutputFlags, EndFlags {
+export interface RunFlags extends TargetFlags, OutputFlags, EndFlags {
   readonly seed?: string
   readonly trials?: string
-  /** For `large` alone. */
-  readonly nodes?: string
-  readonly defects?: readonly string[]
   /** commander's `--no-shrink`. */
   readonly shrink?: boolean
 }
 
 const DEFAULT_SEED = 1
-const DEFAULT_TRIALS = 100
+export const DEFAULT_TRIALS = 100
 const BLOCK_TRIALS = 16
 const SAMPLE_EVERY = 50
 const FINDINGS_MAXIMUM = 5
 
-export async function runCommand(io: Io, suites: readonly string[], flags: RunFlags): Promise<number> {
+export async function runCommand(io: Io, words: readonly string[], flags: RunFlags): Promise<number> {
   const seed = flags.seed === undefined ? DEFAULT_SEED : parseSeed(flags.seed)
-  if (isLarge(suites, flags)) return (await import('../large/large.ts')).largeCommand(io, seed, flags)
+  if (isLarge(words, flags))
+    return (await import('../large/large.ts')).largeCommand(io, seed, { ...flags, nodes: flags.nodes?.at(-1) })
   const trials = flags.trials === undefined ? DEFAULT_TRIALS : parseCount(flags.trials, '--trials')
   assertOutputs(io, flags)
-  const session = await openSession(io, flags)
+  const target = await openTarget(io, words, flags)
+  const { session } = target
   try {
-    const chosen = suites.length > 0 ? suites : [...session.registry.suites.keys()]
-    assertKnown(session, chosen, flags.defects ?? [])
-    const { summary, wallMicros, interrupted, keeper } = await runSuites(session, chosen, {
+    const { summary, wallMicros, interrupted, keeper } = await runSuites(target, {
       seed,
       trials,
       defects: flags.defects ?? [],
     })
     if (session.json) io.out(`${summaryLine(summary, wallMicros)}\n`)
     else io.out(`${endInWords(summary, wallMicros, flags, io.columns)}\n`)
-    if (interrupted) sayInterrupted(session, summary, chosen.length * trials)
-    await reportFindings(session, summary, {
+    if (interrupted) sayInterrupted(session, summary, target.suites.length * trials)
+    reportNotes(session, summary)
+    await reportFindings(target, summary, {
       shrink: flags.shrink !== false && !interrupted,
       keeper,
       async onEnd(findings) {
-        writeOutputs(session, flags, { name: 'seatrial run', summary, wallMicros, findings, keeper })
+        writeOutputs(target, flags, { name: 'seatrial run', summary, wallMicros, findings, keeper })
         if (flags.html !== undefined)
           await writeCampaignPage(session, flags.html, { name: 'seatrial run', summary, findings })
       },
     })
-    const status = exitStatusOf(summary.verdicts)
-    if (interrupted && status === 0) return session.settle(INTERRUPTED_STATUS)
-    return session.settle(status === 0 && flags.strict === true && omissionsOf(summary) > 0 ? 1 : status)
+    return session.settle(
+      campaignStatus(target, summary, { isInterrupted: interrupted, isStrict: flags.strict === true }),
+    )
   } finally {
     await session.close()
   }
 }
 
+/** Flags that only trials have. */
+const OF_TRIALS = [
+  ...['trials', 'defects', 'junit', 'sarif', 'summary', 'html', 'only', 'except', 'properties', 'strict', 'test'],
+  ...['operations', 'faults', 'values', 'cluster', 'top', 'kubernetes', 'proxyMode', 'verbose', 'coverage'],
+] as const
+
 /** True for `run large`, which compares runs and is no suite. @throws UserError if it is mixed with suites or their flags */
 function isLarge(suites: readonly string[], flags: RunFlags): boolean {
-  if (!suites.includes('large')) {
-    if (flags.nodes === undefined) return false
-    throw new UserError({
-      what: 'suites draw their own clusters',
-      where: '--nodes',
-      mend: 'use it with: seatrial run large',
-    })
-  }
-  const flag = (['trials', 'defects', 'junit', 'sarif', 'summary', 'html'] as const).find(
-    (name) => flags[name] !== undefined,
-  )
+  if (!suites.includes('large')) return false
+  const name = OF_TRIALS.find((one) => flags[one] !== undefined) ?? (flags.shrink === false ? 'no-shrink' : undefined)
+  const flag = name === 'proxyMode' ? 'proxy-mode' : name
   const other = suites.find((suite) => suite !== 'large') ?? (flag && `--${flag}`)
   if (other === undefined) return true
   throw new UserError({ what: '"large" compares runs, and judges no trials', where: other, mend: 'leave it out' })
 }
-
-/** @throws UserError for the first name that is not registered. */
-export function assertKnown(session: Session, suites: readonly string[], defects: readonly string[]): void {
-  for (const suite of suites) {
-    if (!session.registry.suites.has(suite))
-      throw new UserError({
-        what: `there is no suite "${suite}"`,
-        mend: suggest(suite, session.registry.suites.keys()),
-      })
-  }
-  for (const defect of defects) {
-    if (!session.registry.defects.has(defect))
-      throw new UserError({
-        what: `there is no defect "${defect}"`,
-        mend: suggest(defect, session.registry.defects.keys()),
-      })
-  }
-}
-
-/** The exit status that shells use for Ctrl-C. An interrupted run does not count as passed. */
-export const INTERRUPTED_STATUS = 130
 
 export function sayInterrupted(session: Session, { trials }: CampaignSummary, total: number): void {
   session.io.err(`\ninterrupted after ${trials} of ${total} trials; what was found so far is above and kept\n`)
@@ -129,13 +100,10 @@ interface SuitesRun {
   readonly keeper: Keeper
 }
 
-async function runSuites(
-  session: Session,
-  suites: readonly string[],
-  { seed, trials, defects }: SuiteRun,
-): Promise<SuitesRun> {
+async function runSuites(target: Target, { seed, trials, defects }: SuiteRun): Promise<SuitesRun> {
+  const { session, suites } = target
   const keeper = new Keeper(session)
-  const campaign = new Campaign(session.registry)
+  const campaign = new Campaign(session.registry, session.selection?.listed)
   const begun = performance.now()
   const progress = startProgress(session.io, 'trials')
   let interrupted = false
@@ -157,6 +125,7 @@ async function runSuites(
         sampleEvery: SAMPLE_EVERY,
         footprint: true,
         isStopped: () => interrupted,
+        judge: judgeOf(target),
         onVerdict: ({ record }) => {
           keeper.keep(record)
           ran++
@@ -193,7 +162,7 @@ function noteOf(ran: number, campaign: Campaign, total: number): string {
 }
 
 /** Blocks of all suites in turn, so that an interrupted run has seen something of each. */
-function* blocksOf(
+export function* blocksOf(
   suites: readonly string[],
   seed: number,
   trials: number,
@@ -215,10 +184,11 @@ export interface FindingsReport {
 
 /** Shrinks and prints the first failures, one for each signature. @throws UserError at the end, if they could not be written down */
 export async function reportFindings(
-  session: Session,
+  target: Target,
   summary: Pick<CampaignSummary, 'failures' | 'trials'>,
   { shrink, keeper, onTold, onEnd }: FindingsReport,
 ): Promise<void> {
+  const { session } = target
   let unsaved: UserError | undefined
   const findings: Finding[] = []
   const groups = summary.failures.slice(0, FINDINGS_MAXIMUM)
@@ -232,7 +202,7 @@ export async function reportFindings(
     findings.push(finding)
     if (finding.unsaved === undefined) onTold?.(finding)
     if (session.json) session.io.out(`${findingLine(session, finding)}\n`)
-    else session.io.out(`\n${printFinding(session, finding)}\n`)
+    else session.io.out(`\n${printFinding(session, finding)}${adviceOn(target, finding)}\n`)
     unsaved ??= finding.unsaved
   }
   await onEnd?.(findings)

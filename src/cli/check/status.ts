@@ -1,6 +1,6 @@
 /** The exit status of `seatrial check`. */
 import type { ManifestSet } from '../../check/reading/manifest.ts'
-import { INTERRUPTED_STATUS } from '../campaign/run.ts'
+import { INTERRUPTED_STATUS } from '../campaign/status.ts'
 import type { CheckFlags } from './flags.ts'
 import type { SetOutcome } from './one-set.ts'
 

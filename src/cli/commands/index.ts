@@ -1,4 +1,4 @@
-/** All commands, in the order in which --help lists them. */
+/** All commands, in the groups and the order in which --help lists them. */
 import type { Command } from 'commander'
 import { addBisect } from './bisect.ts'
 import { addCheck } from './check.ts'
@@ -19,22 +19,12 @@ import { addServe } from './serve.ts'
 import type { Act } from './shared.ts'
 import { addTriage } from './triage.ts'
 
-export const COMMANDS: readonly ((program: Command, act: Act) => void)[] = [
-  addDemo,
-  addRun,
-  addCheck,
-  addPlay,
-  addServe,
-  addFault,
-  addOperator,
-  addReplay,
-  addExplain,
-  addHunt,
-  addFuzz,
-  addCoverage,
-  addCorpus,
-  addTriage,
-  addBisect,
-  addNew,
-  addList,
+type AddCommand = (program: Command, act: Act) => void
+
+export const COMMAND_GROUPS: readonly (readonly [heading: string, commands: readonly AddCommand[]])[] = [
+  ['Test properties:', [addRun, addReplay, addNew, addFuzz, addList, addDemo]],
+  ['Check manifests:', [addCheck, addPlay]],
+  ['Test real programs:', [addOperator, addServe, addFault]],
+  ['Look into failures:', [addExplain, addTriage, addCorpus, addBisect]],
+  ['Measure the search:', [addCoverage, addHunt]],
 ]

@@ -1,9 +1,11 @@
 /** `seatrial corpus`: lists the entries, merges those of other corpora, and prunes those that are no longer useful. */
-import { existsSync, readdirSync, statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { basename, dirname, join, relative, resolve } from 'node:path'
 import { counted, sizeInWords, textTable } from '../../report/index.ts'
 import { corpusFolder, readText, sweepTemporaries } from '../../runner/disk/files.ts'
 import { runGuarded } from '../../runner/drive.ts'
+import { originOfKept, TodaysManifests } from '../../runner/input/todays-manifests.ts'
+import { JOURNAL_ENDING } from '../../runner/journal/journal.ts'
 import { WorkerLost } from '../../runner/pool.ts'
 import { openSession, type SessionFlags } from '../../runner/session.ts'
 import {
@@ -12,7 +14,6 @@ import {
   type CorpusFolder,
   judgeCorpus,
   keepScenario,
-  mistakesOf,
   nearest,
   openCorpus,
   planMerge,
@@ -26,7 +27,9 @@ import {
   UserError,
   withMoreTime,
 } from '../../trial/index.ts'
+import { mistakesHere } from '../scenario/find-scenario.ts'
 import type { Io } from '../terminal/io.ts'
+import { filesUnder } from './files-under.ts'
 
 export interface CorpusFlags extends SessionFlags {
   /** The folder of scenarios itself. */
@@ -105,7 +108,9 @@ export function corpusMergeCommand(io: Io, sources: readonly string[], flags: Co
       io.err(`passed over: ${error.message}\n`)
     }
   }
-  if (incoming.length === 0)
+  // The shards of a CI run in which nothing failed have only their journals.
+  const isGreenRun = damaged === 0 && sources.some((source) => filesUnder(io, source, JOURNAL_ENDING).length > 0)
+  if (incoming.length === 0 && !isGreenRun)
     throw new UserError({
       what: damaged === 0 ? 'there is no scenario here' : 'none of the scenarios here can be read',
       where: sources.join(' '),
@@ -159,11 +164,7 @@ function scenariosUnder(io: Io, source: string): string[] {
       mend: 'unpack it first; "gh run download" and actions/download-artifact do so by themselves',
     })
   if (!statSync(full).isDirectory()) return [source]
-  return readdirSync(full, { withFileTypes: true, recursive: true })
-    .filter((entry) => entry.isFile() && entry.name.endsWith(SCENARIO_FILE_ENDING))
-    .map((entry) => relative(io.folder, join(entry.parentPath, entry.name)))
-    .filter((path) => !path.split(/[\\/]/).includes('node_modules'))
-    .sort()
+  return filesUnder(io, source, SCENARIO_FILE_ENDING)
 }
 
 export async function corpusPruneCommand(io: Io, path: string | undefined, flags: CorpusFlags): Promise<number> {
@@ -171,15 +172,20 @@ export async function corpusPruneCommand(io: Io, path: string | undefined, flags
   assertFolder(io, folder.path)
   const { entries, damaged } = readCorpus([folder])
   for (const error of damaged) io.err(`stays: ${error.message}\n`)
-  const session = await openSession(io, flags)
+  // Entries of manifests may name the invariants of their seatrial.yaml.
+  const manifests = entries.map(originOfKept).find((origin) => origin !== undefined && origin.paths.length > 0)?.paths
+  const session = await openSession(io, flags, { manifests })
   try {
-    const runnable = entries.filter(({ file, scenario }) => {
-      const [mistake] = mistakesOf(scenario, session.registry)
-      if (mistake !== undefined) io.err(`stays: ${file} ${mistake.path}: ${mistake.what} (${mistake.mend})\n`)
-      return mistake === undefined
-    })
+    const today = new TodaysManifests(io)
+    const runnable: { readonly entry: CorpusEntry; readonly scenario: Scenario }[] = []
+    for (const entry of entries) {
+      const { scenario } = await today.renew(entry)
+      const [mistake] = mistakesHere(session, { scenario, about: entry.about })
+      if (mistake === undefined) runnable.push({ entry, scenario })
+      else io.err(`stays: ${entry.file} ${mistake.path}: ${mistake.what} (${mistake.mend})\n`)
+    }
     const reruns = await Promise.all(
-      runnable.map(async (entry): Promise<Rerun> => {
+      runnable.map(async ({ entry, scenario: current }): Promise<Rerun> => {
         const run = async (scenario: Scenario) => {
           const { result } = await session.pool.run({ kind: 'scenario', scenario }).catch((error: unknown) => {
             if (!(error instanceof WorkerLost)) throw error
@@ -187,9 +193,9 @@ export async function corpusPruneCommand(io: Io, path: string | undefined, flags
           })
           return result
         }
-        const result = await run(entry.scenario)
+        const result = await run(current)
         if (entry.about?.signature === undefined || result.signature !== undefined) return { entry, result }
-        return { entry, result, later: await run(withMoreTime(entry.scenario)) }
+        return { entry, result, later: await run(withMoreTime(current)) }
       }),
     )
     let removed = 0

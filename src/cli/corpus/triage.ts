@@ -1,9 +1,9 @@
 /** `seatrial triage`: the failures that are kept in a folder, grouped by cause, the best example of each, and how often it came. */
 import { existsSync, statSync } from 'node:fs'
-import { join, relative, resolve } from 'node:path'
+import { basename, dirname, join, relative, resolve } from 'node:path'
 import { counted, sizeInWords } from '../../report/index.ts'
 import { corpusFolder } from '../../runner/disk/files.ts'
-import { type Past, readJournal } from '../../runner/journal/journal.ts'
+import { JOURNAL_ENDING, type Past, readJournal } from '../../runner/journal/journal.ts'
 import { failureOf } from '../../runner/journal/keeper.ts'
 import {
   type About,
@@ -12,11 +12,13 @@ import {
   groupOf,
   parseTrialId,
   readCorpus,
+  SCENARIO_FILE_ENDING,
+  scenarioIdOf,
   UserError,
 } from '../../trial/index.ts'
 import { quietTrialsFor } from '../campaign/findability.ts'
-import { journalsIn } from '../campaign/fuzz-plan.ts'
 import type { Io } from '../terminal/io.ts'
+import { filesUnder } from './files-under.ts'
 
 export interface TriageFlags {
   readonly json?: boolean
@@ -46,11 +48,17 @@ export function triageCommand(io: Io, path: string | undefined, flags: TriageFla
     })
   const inner = join(full, 'corpus')
   const corpus = existsSync(inner) ? inner : full
-  const { entries, damaged } = readCorpus([corpusFolder(corpus, relative(io.folder, corpus) || '.')])
+  const homes = new Set(filesUnder(io, corpus, SCENARIO_FILE_ENDING).map(dirname))
+  const read = readCorpus([...homes].map((home) => corpusFolder(resolve(io.folder, home), home)))
+  const { damaged } = read
+  // Every shard of a CI run has a copy of the committed entries.
+  const entries = [
+    ...new Map(read.entries.map((entry) => [`${entry.id} ${scenarioIdOf(entry.scenario)}`, entry])).values(),
+  ]
   const pasts: Past[] = []
-  for (const name of journalsIn(join(full, 'campaigns'))) {
+  for (const file of filesUnder(io, folder, JOURNAL_ENDING).filter((one) => basename(dirname(one)) === 'campaigns')) {
     try {
-      const past = readJournal(join(full, 'campaigns', name), join(folder, 'campaigns', name))
+      const past = readJournal(resolve(io.folder, file), file)
       if (past.damage !== undefined) io.err(`passed over: ${past.damage}\n`)
       pasts.push(past)
     } catch (error) {

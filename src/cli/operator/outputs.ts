@@ -8,7 +8,7 @@ import { operatorJunit } from '../../operator/report/junit.ts'
 import { writeTextAtomically } from '../../runner/disk/files.ts'
 import { packageVersion } from '../../runner/disk/version.ts'
 import { isForGithub, type OutputFlags, tellGithub } from '../campaign/outputs.ts'
-import { locator } from '../check/outputs.ts'
+import { locator } from '../locator.ts'
 import type { Io } from '../terminal/io.ts'
 
 export interface OperatorOutputs {

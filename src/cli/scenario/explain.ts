@@ -10,21 +10,18 @@ import { explanationLine, neighbourWords, printExplanation } from '../../report/
 import { exampleAddress } from '../../report/playground-link.ts'
 import { playgroundAddress } from '../../runner/disk/version.ts'
 import { parseCount } from '../../runner/parse-values.ts'
-import { openSession, type SessionFlags } from '../../runner/session.ts'
 import { exitStatusOf, UserError } from '../../trial/index.ts'
 import { assertOutputs } from '../campaign/outputs.ts'
 import { recordTrial, writePage } from '../page.ts'
 import type { Io } from '../terminal/io.ts'
 import { startProgress } from '../terminal/progress.ts'
-import { assertRunnableHere, findScenario, readScenarioFile } from './find-scenario.ts'
+import { openScenario, type ScenarioFlags } from './open-scenario.ts'
 
-export interface ExplainFlags extends SessionFlags {
+export interface ExplainFlags extends ScenarioFlags {
   readonly branches?: string
   /** commander's `--no-certainty`. */
   readonly certainty?: boolean
   readonly html?: string
-  /** The manifests that the trial of `check` was drawn from. Default: those that were checked last. */
-  readonly manifests?: readonly string[]
 }
 
 const DEFAULT_BRANCHES = 10
@@ -51,18 +48,9 @@ export async function explainCommand(io: Io, what: string, flags: ExplainFlags):
       mend: 'leave out --no-certainty',
     })
   assertOutputs(io, flags.html === undefined ? {} : { html: flags.html })
-  const early = readScenarioFile(io, what, flags.manifests)
-  const session = await openSession(io, { ...flags, workers: '1' })
+  const findings = [...FINDINGS, ...OPERATOR_FINDINGS].map(({ id }) => id)
+  const { session, kept } = await openScenario(io, what, { workers: '1', ...flags }, findings)
   try {
-    const kept =
-      early ??
-      findScenario(
-        session,
-        what,
-        flags.manifests,
-        [...FINDINGS, ...OPERATOR_FINDINGS].map(({ id }) => id),
-      )
-    assertRunnableHere(session, kept, what)
     const { scenario } = kept
     const progress = startProgress(io, 'explaining')
     const branches = flags.certainty === false ? 0 : asked

@@ -20,7 +20,7 @@ import {
   nearest,
   openCorpus,
   parseKept,
-  parseTrialId,
+  printTrialId,
   readCorpus,
   readEntry,
   type Scenario,
@@ -41,21 +41,11 @@ export interface Kept {
 /** Campaigns print entries of the corpus with this before their names. */
 const IN_CORPUS = /^corpus\/(?=[^\\/]+$)/
 
-/**
- * The scenario in a file, or undefined if `what` does not name a file. Called before anything heavy is loaded. `manifests`: the
- * value of `--manifests`, which cannot be combined with a file.
- */
-export function readScenarioFile(io: Io, what: string, manifests?: readonly string[]): Kept | undefined {
+/** The scenario in a file, or undefined if `what` does not name a file. */
+export function readScenarioFile(io: Io, what: string): Kept | undefined {
   const path = resolve(io.folder, what)
-  if (existsSync(path)) {
-    if (manifests === undefined) return parseKept(readText(path), what)
-    throw new UserError({
-      what: 'a scenario file has its own objects and runs as it is',
-      where: '--manifests',
-      mend: `leave it out; to try manifests as they are now: seatrial check ${manifests.join(' ')}`,
-    })
-  }
-  if (parseTrialId(what) !== undefined || (IN_CORPUS.test(what) && !what.endsWith('.json'))) return undefined
+  if (existsSync(path)) return parseKept(readText(path), what)
+  if (IN_CORPUS.test(what) && !what.endsWith('.json')) return undefined
   if (/[\\/]|\.json$/.test(what))
     throw new UserError({
       what: 'there is no such file',
@@ -66,26 +56,27 @@ export function readScenarioFile(io: Io, what: string, manifests?: readonly stri
 }
 
 /**
- * Finds a scenario by trial id, corpus entry or the start of its hash. `manifests`: files that the trial of `check` was drawn
- * from; default: those that were checked last. `others`: names of other things that the argument may have meant. @throws UserError
+ * Draws the scenario of a trial id again. `manifests`: files that a trial of `check` was drawn from; default: those that were
+ * checked last. @throws UserError
  */
-export function findScenario(
-  session: Session,
-  what: string,
-  manifests?: readonly string[],
-  others: readonly string[] = [],
-): Kept {
-  const id = parseTrialId(what)
-  if (id !== undefined) {
-    if (isOfCheck(session, id)) {
-      const scenario = runOfCheck(session, id, checkedOf(session, what, manifests))
-      if (typeof scenario === 'string')
-        throw new UserError({ what: `there is no such trial: ${scenario}`, where: what })
-      if (scenario !== undefined) return { scenario, about: undefined }
-    }
-    return { scenario: scenarioOfTrial(session.registry, id), about: undefined }
+export function scenarioOfId(session: Session, id: TrialId, manifests?: readonly string[]): Scenario {
+  if (isOfCheck(session, id)) {
+    const what = printTrialId(id)
+    const scenario = runOfCheck(session, id, checkedOf(session, what, manifests))
+    if (typeof scenario === 'string') throw new UserError({ what: `there is no such trial: ${scenario}`, where: what })
+    if (scenario !== undefined) return scenario
   }
-  const folders = corporaOf(session)
+  return scenarioOfTrial(session.registry, id)
+}
+
+/**
+ * Finds a scenario by its file, its name in the corpus or the start of its hash. Loads nothing heavy. `others`: names of other
+ * things that the argument may have meant. @throws UserError
+ */
+export function findKept(place: Pick<Session, 'io' | 'dir'>, what: string, others: readonly string[] = []): Kept {
+  const inFile = readScenarioFile(place.io, what)
+  if (inFile !== undefined) return inFile
+  const folders = corporaOf(place)
   const names = openCorpus(folders)
   const name = names.find((candidate) => candidate.id === what.replace(IN_CORPUS, ''))
   if (name !== undefined) return readEntry(name)
@@ -93,15 +84,16 @@ export function findScenario(
   if (kept !== undefined) return kept
   throw new UserError({
     what: `"${what}" is neither a file, nor a trial id (suite:seed:path), nor an entry of the corpus${HASH_START.test(what) ? ', nor the start of the hash of one' : ''}`,
-    mend:
-      names.length === 0 && nearest(what, others).length === 0
+    mend: /^-?\d+$/.test(what)
+      ? `for a seed, name its suite or manifests too: seatrial replay small --seed ${what}`
+      : names.length === 0 && nearest(what, others).length === 0
         ? 'name a .scenario.json file'
         : suggest(what, [...names.map((candidate) => candidate.id), ...others]),
   })
 }
 
 /** The corpora of a session: its own findings, and the project's corpus. */
-export function corporaOf({ dir, io }: Session): readonly CorpusFolder[] {
+export function corporaOf({ dir, io }: Pick<Session, 'io' | 'dir'>): readonly CorpusFolder[] {
   return [join(dir, 'corpus'), resolve(io.folder, 'fixtures/corpus')].map((path) =>
     corpusFolder(path, relative(io.folder, path)),
   )
@@ -181,6 +173,12 @@ export function mistakesHere({ registry, propertiesFiles }: Session, { scenario,
       mend: `name the module that registers it: ${flag}`,
     },
   ]
+}
+
+/** True if the mistake is a name of the user's own, whose module is not loaded. */
+export function needsModule({ scenario, about }: Kept, { path }: ScenarioMistake): boolean {
+  const isUsers = about?.propertiesFile !== undefined || scenario.manifests !== undefined
+  return isUsers && (path === '/about/signature' || NAME_OF_ONES_OWN.test(path))
 }
 
 /** @throws UserError for the first mistake, if there is one */

@@ -2,13 +2,14 @@
 import { relative, resolve } from 'node:path'
 import { type StoryLine, storyOf } from '../../report/index.ts'
 import { writeTextAtomically } from '../../runner/disk/files.ts'
-import { prepareFolder } from '../../runner/disk/findings-folder.ts'
+import { originOfKept } from '../../runner/input/todays-manifests.ts'
 import type { ScenarioAnswer } from '../../runner/jobs.ts'
 import { failureOf } from '../../runner/journal/keeper.ts'
 import type { Session } from '../../runner/session.ts'
-import { type Scenario, type TrialResult, UserError } from '../../trial/index.ts'
+import { type TrialResult, UserError } from '../../trial/index.ts'
 import { recordTrial, writePage } from '../page.ts'
 import type { Io } from '../terminal/io.ts'
+import type { Kept } from './find-scenario.ts'
 import type { ReplayFlags, ReplayPlan } from './replay-flags.ts'
 import { testFileOf, writeTestFile } from './test-file.ts'
 
@@ -17,9 +18,10 @@ export async function writeReplayFiles(
   session: Session,
   { what, wish }: ReplayPlan,
   flags: ReplayFlags,
-  scenario: Scenario,
+  kept: Kept,
   { result, story, exported }: ScenarioAnswer,
 ): Promise<void> {
+  const { scenario } = kept
   const { io, registry } = session
   if (flags.svg !== undefined) writeDrawing(io, flags.svg, result)
   if (wish !== undefined && exported === undefined)
@@ -34,7 +36,7 @@ export async function writeReplayFiles(
     const recorded = await recordTrial(session, { id: 'trial', scenario, result, lines: lines(), replay })
     writePage(session, flags.html, { title: `seatrial replay ${what}`, stories: [recorded] })
   }
-  if (flags.test === true) writeTest(session, scenario, result, lines)
+  if (session.writesTests) writeTest(session, kept, result, lines)
   if (wish?.file !== undefined) writeTextAtomically(resolve(io.folder, wish.file), exported ?? '')
 }
 
@@ -47,15 +49,21 @@ function writeDrawing(io: Io, file: string, result: TrialResult): void {
   }
 }
 
-function writeTest(session: Session, scenario: Scenario, result: TrialResult, lines: () => readonly StoryLine[]): void {
-  const { io, dir } = session
-  const failure = failureOf(result)
+/** A failure of manifests that is fixed gets its test too: the test keeps it fixed. */
+function writeTest(session: Session, kept: Kept, result: TrialResult, lines: () => readonly StoryLine[]): void {
+  const { io } = session
+  const manifests = originOfKept(kept)
+  const failure = failureOf(result) ?? (manifests && kept.about?.signature)
   if (failure === undefined) {
     io.err(`no test was written: the scenario ends as ${result.verdict}\n`)
     return
   }
-  prepareFolder(dir)
-  const file = testFileOf(session, scenario, failure)
-  writeTestFile(session, file, { scenario, result, story: lines() })
+  const file = testFileOf(session, kept.scenario, failure)
+  writeTestFile(session, file, {
+    scenario: { ...kept.scenario, manifests },
+    signature: failure,
+    result,
+    story: lines(),
+  })
   io.err(`test: ${relative(io.folder, file)}\n`)
 }

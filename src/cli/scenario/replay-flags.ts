@@ -1,10 +1,10 @@
 /** The flags of `seatrial replay`, and the plan that they make. */
 import { EXPORT_FORMATS, type ExportFormat, type ObjectName, parseObjectName } from '../../report/index.ts'
 import { parseMoment } from '../../runner/parse-values.ts'
-import type { SessionFlags } from '../../runner/session.ts'
 import { suggest, UserError } from '../../trial/index.ts'
+import type { ScenarioFlags } from './open-scenario.ts'
 
-export interface ReplayFlags extends SessionFlags {
+export interface ReplayFlags extends ScenarioFlags {
   readonly trace?: boolean
   readonly at?: string
   /** The only object to print: `pod/web-1`. */
@@ -15,8 +15,6 @@ export interface ReplayFlags extends SessionFlags {
   readonly contents?: boolean
   readonly svg?: string
   readonly html?: string
-  /** The manifests that the trial of `check` was drawn from. Default: those that were checked last. */
-  readonly manifests?: readonly string[]
 }
 
 interface ExportWish {
@@ -36,8 +34,11 @@ export interface ReplayPlan {
 }
 
 /** @throws UserError for flags that do not go together */
-export function readPlan(named: string | undefined, flags: ReplayFlags): ReplayPlan {
-  const { what, wish } = readWish(named, flags)
+export function readPlan(named: string | undefined, given: ReplayFlags): { plan: ReplayPlan; flags: ReplayFlags } {
+  // In "replay --test a.json" the word after the flag is the scenario.
+  const taken = named === undefined && typeof given.test === 'string' ? given.test : undefined
+  const flags = taken === undefined ? given : { ...given, test: true }
+  const { what, wish } = readWish(named ?? taken, flags)
   const subject = readSubject(flags, wish)
   const stop = flags.at === undefined ? undefined : { micros: parseMoment(flags.at, '--at'), text: flags.at }
   if (flags.twice === true && stop !== undefined)
@@ -46,7 +47,7 @@ export function readPlan(named: string | undefined, flags: ReplayFlags): ReplayP
       where: '--twice',
       mend: 'leave out --at',
     })
-  return { what, subject, stop, wish }
+  return { plan: { what, subject, stop, wish }, flags }
 }
 
 /** Reads `--about`. @throws UserError */
@@ -77,7 +78,10 @@ function readWish(
   if (what === undefined)
     throw new UserError({
       what: 'there is nothing to replay',
-      mend: 'name a scenario file, a trial id (suite:seed:path) or an entry of the corpus',
+      mend:
+        flags.seed === undefined
+          ? 'name a scenario file, a trial id (suite:seed:path) or an entry of the corpus'
+          : `name the suite or the manifests of the seed: seatrial replay small --seed ${flags.seed}`,
     })
   if (flags.contents === true && format !== 'jsonl')
     throw new UserError({

@@ -2,8 +2,9 @@
 import { duration, printDrawing, printLedger, printLife, printStory, storyOf, trialLine } from '../../report/index.ts'
 import { playgroundAddress } from '../../runner/disk/version.ts'
 import type { ScenarioAnswer } from '../../runner/jobs.ts'
+import { propertiesFlags } from '../../runner/own-modules.ts'
 import type { Session } from '../../runner/session.ts'
-import { type About, parseTrialId, type TrialResult } from '../../trial/index.ts'
+import { parseTrialId, type TrialResult } from '../../trial/index.ts'
 import { findabilityWords, quietTrialsFor } from '../campaign/findability.ts'
 import type { Io } from '../terminal/io.ts'
 import type { Kept } from './find-scenario.ts'
@@ -30,9 +31,10 @@ function printLines(io: Io, what: string, { trace, life, objects, result, wallMi
 function printText(
   { io, registry }: Session,
   { what, subject, stop, wish }: ReplayPlan,
-  { scenario, about }: Kept,
+  kept: Kept,
   { trace, life, tables, story, result }: ScenarioAnswer,
 ): void {
+  const { scenario } = kept
   const isWhole = stop === undefined
   if (trace !== undefined) io.out(`${trace.join('\n')}\n\n`)
   if (life !== undefined) io.out(`${printLife(life)}\n\n`)
@@ -47,7 +49,9 @@ function printText(
   if (wish?.file !== undefined) io.out(`${wish.format}: ${wish.file}\n`)
   const ledger = subject === undefined ? printLedger(result) : ''
   if (ledger !== '') io.out(`${ledger}\n`)
-  if (isWhole) io.out(comparedWords(about, result))
+  for (const { property, message } of result.accepted ?? [])
+    io.out(`accepted in seatrial.yaml: ${property}: ${message}\n`)
+  if (isWhole) io.out(comparedWords(kept, result))
   const playground = playgroundAddress()
   // A page opens files, not trials by their names.
   if (playground !== undefined && what.endsWith('.json') && result.verdict === 'failed')
@@ -64,12 +68,13 @@ function endInWords(stop: ReplayPlan['stop'], { virtualMicros }: TrialResult): s
  * Compares with the recorded result if the scenario ends differently now, and says how many passing trials it takes to believe
  * that the failure is gone.
  */
-function comparedWords(about: About | undefined, result: TrialResult): string {
+function comparedWords({ about, scenario }: Kept, result: TrialResult): string {
   if (about?.signature === undefined || about.signature === result.signature) return ''
-  const suite = parseTrialId(about.trial ?? '')?.suite
+  const modules = propertiesFlags(about)
+  const suite = scenario.manifests?.paths.join(' ') ?? parseTrialId(about.trial ?? '')?.suite
   const rate =
     result.signature !== undefined || about.failed === undefined || about.of === undefined
       ? ''
-      : `\n    ${findabilityWords(about.failed, about.of)}${suite === undefined ? '' : `: npx seatrial run ${suite} --trials ${quietTrialsFor(about.failed, about.of)}`}`
+      : `\n    ${findabilityWords(about.failed, about.of)}${suite === undefined ? '' : `: npx seatrial run ${suite} --trials ${quietTrialsFor(about.failed, about.of)}${modules}`}`
   return `it was kept because it failed as ${about.signature}${rate}\n`
 }

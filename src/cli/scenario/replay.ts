@@ -1,32 +1,32 @@
-/** `seatrial replay`: runs one scenario again, from a file, a trial id or the name of an entry of the corpus. */
+/** `seatrial replay`: runs one scenario again, from a file, a seed, a trial id or the name of an entry of the corpus. */
 import { runGuarded } from '../../runner/drive.ts'
 import type { ScenarioAnswer } from '../../runner/jobs.ts'
 import { WorkerLost } from '../../runner/pool.ts'
 import { secondOpinion } from '../../runner/second-opinion.ts'
-import { openSession, type Session } from '../../runner/session.ts'
+import type { Session } from '../../runner/session.ts'
 import { exitStatusOf, type Scenario } from '../../trial/index.ts'
 import { assertOutputs } from '../campaign/outputs.ts'
 import type { Io } from '../terminal/io.ts'
-import { assertRunnableHere, findScenario, readScenarioFile } from './find-scenario.ts'
+import { openScenario } from './open-scenario.ts'
 import { writeReplayFiles } from './replay-files.ts'
 import { type ReplayFlags, type ReplayPlan, readPlan } from './replay-flags.ts'
 import { printReplay } from './replay-print.ts'
 
-export async function replayCommand(io: Io, named: string | undefined, flags: ReplayFlags): Promise<number> {
-  const plan = readPlan(named, flags)
-  const { what } = plan
+export async function replayCommand(io: Io, named: string | undefined, given: ReplayFlags): Promise<number> {
+  const { plan: asked, flags } = readPlan(named, given)
   assertOutputs(io, flags.html === undefined ? {} : { html: flags.html })
-  // Reads a scenario file before loading anything heavy, so that its mistakes are reported at once.
-  const early = readScenarioFile(io, what, flags.manifests)
-  const session = await openSession(io, { ...flags, workers: '1' })
+  // Only the search among the trials of a seed has work for a second worker.
+  const workers = flags.workers ?? (flags.seed === undefined ? '1' : undefined)
+  const { session, kept, name } = await openScenario(io, asked.what, { ...flags, workers })
+  const plan = { ...asked, what: name }
   try {
-    const kept = early ?? findScenario(session, what, flags.manifests)
-    assertRunnableHere(session, kept, what)
     const { scenario } = kept
     const answer = await run(session, scenario, plan, flags)
     const { verdict } = answer.result
-    await writeReplayFiles(session, plan, flags, scenario, answer)
+    await writeReplayFiles(session, plan, flags, kept, answer)
     printReplay(session, plan, kept, answer)
+    if (flags.twice === true && verdict !== 'diverged')
+      session.say('both runs are equal: the second ran in another process')
     const none = { passed: 0, failed: 0, vacuous: 0, diverged: 0, exhausted: 0, error: 0 }
     return session.settle(exitStatusOf({ ...none, [verdict]: 1 }))
   } finally {
@@ -45,7 +45,7 @@ async function run(
     .run({
       kind: 'scenario',
       scenario,
-      story: subject === undefined || flags.html !== undefined || flags.test === true,
+      story: subject === undefined || flags.html !== undefined || session.writesTests,
       objects: stop !== undefined,
       ...(subject === undefined ? {} : { about: subject }),
       trace: flags.trace === true,

@@ -5,6 +5,7 @@
 import { existsSync, statSync } from 'node:fs'
 import { dirname, join, relative, resolve } from 'node:path'
 import { FINDINGS } from '../../check/findings/index.ts'
+import { WORKLOAD_CLAIMS } from '../../check/fuzz/claims/index.ts'
 import {
   clusterFrom,
   endedAcceptances,
@@ -58,7 +59,7 @@ export function settingsFile(folder: string, paths: readonly string[]): string {
 }
 
 /** The built-in ids that `accepted` may name. */
-export const ACCEPTABLE: readonly string[] = FINDINGS.map(({ id }) => id)
+export const ACCEPTABLE: readonly string[] = [...FINDINGS, ...WORKLOAD_CLAIMS].map(({ id }) => id)
 
 /** Reads `seatrial.yaml` alone. @throws UserError */
 export function readSettingsFile(

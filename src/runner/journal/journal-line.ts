@@ -15,6 +15,12 @@ export interface JournalHead {
   readonly suites: readonly string[]
   readonly defects: readonly string[]
   readonly shard: Shard
+  /** The seeds after the first are hashed. Default: they count up. */
+  readonly seeds?: 'hashed'
+  /** The words of the command that say what is run and judged, besides the flags that have fields here. Default: none. */
+  readonly words?: readonly string[]
+  /** A hash of the manifests, if the campaign is about some. */
+  readonly manifestsHash?: string
   /** The search strategy. Default: plain random. */
   readonly strategy?: string
   /** The registered properties; lines of trials name them by their place. */
@@ -44,6 +50,9 @@ export interface TrialLine {
   readonly strikes?: readonly (readonly string[])[]
   /** Ids that the scenario names; left out: all. */
   readonly checked?: readonly string[]
+  /** Violations that did not end the trial. */
+  readonly accepted?: TrialResult['accepted']
+  readonly notes?: TrialResult['notes']
   /** The parts of the result that only failures have. */
   readonly failure?: Pick<TrialResult, 'scenarioId' | 'traceHash' | 'signature' | 'violation' | 'error'>
 }
@@ -74,6 +83,9 @@ const HEAD = open<Partial<JournalHead> & Pick<JournalHead, 'type' | 'format' | '
   'suites?': texts,
   'defects?': texts,
   'shard?': open<Shard>({ index: count, count }),
+  'seeds?': { const: 'hashed' },
+  'words?': texts,
+  'manifestsHash?': text,
   'strategy?': text,
   properties: texts,
   'propertiesFile?': text,
@@ -82,6 +94,8 @@ const HEAD = open<Partial<JournalHead> & Pick<JournalHead, 'type' | 'format' | '
   'trials?': number,
   'newStateRate?': number,
 })
+
+const violations: Schema = { type: 'array', items: open({ property: text, message: text }) }
 
 const LINES: { readonly [K in Line['type']]: Schema } = {
   trial: open<Omit<TrialLine, 'type'>>({
@@ -96,6 +110,8 @@ const LINES: { readonly [K in Line['type']]: Schema } = {
     'rare?': counts,
     'strikes?': { type: 'array', items: texts },
     'checked?': texts,
+    'accepted?': violations,
+    'notes?': violations,
     'failure?': open<Pick<TrialResult, 'signature' | 'violation' | 'error'>>({
       'signature?': text,
       'violation?': open({ property: text, message: text }),

@@ -6,6 +6,7 @@ import { closeSync, fsyncSync, openSync, readFileSync, truncateSync, writeFileSy
 import {
   DoneTrials,
   type Footprint,
+  type FoundViolation,
   hash64,
   isDrawn,
   parseTrialId,
@@ -42,10 +43,10 @@ export const JOURNAL_ENDING = '.jsonl'
 
 /** The name of a campaign's journal. Two campaigns with the same name would run the same trials. */
 export function journalName(head: JournalHead): string {
-  const { seed, suites, defects, shard, strategy } = head
+  const { seed, suites, defects, shard, strategy, words = [] } = head
   const part = shard.count === 1 ? '' : `-${shard.index}of${shard.count}`
   const how = strategy === undefined ? '' : `-${strategy}`
-  return `${seed}${part}${how}-${hash64(JSON.stringify([suites, defects, modulesIn(head).join('\n')])).slice(0, 6)}${JOURNAL_ENDING}`
+  return `${seed}${part}${how}-${hash64(JSON.stringify([suites, defects, modulesIn(head).join('\n'), ...words])).slice(0, 6)}${JOURNAL_ENDING}`
 }
 
 /** From so many trials on a feature is common. */
@@ -101,6 +102,8 @@ export class Journal {
       reached: places(result.reached),
       seen: places(result.seen),
       ...(checked.length === 0 ? {} : { checked }),
+      accepted: result.accepted?.map(withoutDetails),
+      notes: result.notes?.map(withoutDetails),
       ...(result.footprint === undefined
         ? {}
         : { rare: rareOf(record, this.#sightings), strikes: result.footprint.strikes.map(partsOf) }),
@@ -162,6 +165,10 @@ function rareOf({ trialId, result }: TrialRecord, sightings: Map<number, number>
     sightings.set(feature, Math.min(COMMON, count + weight))
   }
   return rare
+}
+
+function withoutDetails({ details: _details, drawing: _drawing, ...violation }: FoundViolation): FoundViolation {
+  return violation
 }
 
 function partsOf({ fault, kind, component, phase, hadEffect }: Strike): readonly string[] {
@@ -253,6 +260,8 @@ function recordOf(line: TrialLine, head: JournalHead): TrialRecord {
       reached: ids(line.reached),
       seen: ids(line.seen),
       facts: [],
+      ...(line.accepted && { accepted: line.accepted }),
+      ...(line.notes && { notes: line.notes }),
       ...(footprint === undefined ? {} : { footprint }),
       ...line.failure,
     },

@@ -32,6 +32,7 @@ export interface PortfolioPlan {
   readonly defects: readonly string[]
   readonly seed: number
   readonly shard: Shard
+  readonly countsSeeds?: boolean
   readonly seedTrials: number
   readonly most: number
   /** Lanes of the past, by name: they are not run again. */
@@ -97,7 +98,7 @@ export class PortfolioBlocks {
       places.set(key, place + length)
       const count = Math.min(length, left)
       left -= count
-      const own = seedAt(seed, shard, Math.floor(place / seedTrials))
+      const own = seedAt(seed, shard, Math.floor(place / seedTrials), this.#plan.countsSeeds)
       const from = place % seedTrials
       const lane = `${key}:${own}:${from}`
       const known = past.get(lane)

@@ -4,9 +4,11 @@
  */
 import { CoverageBook, type CoverageSummary } from '../coverage/book.ts'
 import { isExhausted } from '../coverage/discovery.ts'
+import { APPLIED_OBJECTS_ARE_TAKEN } from '../run/applied.ts'
 import type { Registry } from '../scenario/registry.ts'
 import type { TrialResult, Verdict } from '../scenario/result.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { type PropertyRow, PropertyTally } from './property-tally.ts'
 import { isDrawn, parseTrialId } from './trial-id.ts'
 
 /** One trial as the book keeps it. */
@@ -23,6 +25,14 @@ export interface FailureGroup {
   readonly signature: string
   /** The first that was added; with results added in the order of the campaign, the first of the campaign. */
   readonly first: TrialRecord
+  readonly count: number
+}
+
+export interface NoteGroup {
+  readonly property: string
+  /** The first trial with this note, and its message. */
+  readonly trial: string
+  readonly message: string
   readonly count: number
 }
 
@@ -51,6 +61,10 @@ export interface CampaignSummary {
   /** `sometimes` properties that held in no trial. */
   readonly sometimesNeverSeen: readonly string[]
   readonly failures: readonly FailureGroup[]
+  /** The chosen and the own properties. Left out if there are none. */
+  readonly properties?: readonly PropertyRow[]
+  /** Violations that are only notes, by property. Left out if there are none. */
+  readonly notes?: readonly NoteGroup[]
   /** Present when trials came with their footprints. */
   readonly coverage?: CoverageSummary
 }
@@ -75,13 +89,17 @@ export class Campaign {
   /** Properties that some trial checked; all of them when no suite names its own. */
   readonly #checked = new Set<string>()
   readonly #coverage = new CoverageBook()
+  readonly #tally: PropertyTally
+  readonly #notes = new Map<string, NoteGroup>()
   #hasCoverage = false
   #trials = 0
   #virtualMicros = 0
   #steps = 0
 
-  constructor(registry: Registry) {
+  /** @param listed - ids of the properties that get a row in the summary */
+  constructor(registry: Registry, listed: readonly string[] = []) {
     this.#registry = registry
+    this.#tally = new PropertyTally(registry, listed)
   }
 
   get trials(): number {
@@ -102,7 +120,13 @@ export class Campaign {
     this.#verdicts[result.verdict]++
     this.#virtualMicros += result.virtualMicros
     this.#steps += result.steps
-    for (const { id } of this.#registry.propertiesFor(properties)) this.#checked.add(id)
+    const checked = this.#registry.propertiesFor(properties)
+    for (const { id } of checked) this.#checked.add(id)
+    this.#tally.add(result, checked)
+    for (const { property, message } of result.notes ?? []) {
+      const known = this.#notes.get(property) ?? { property, trial: record.trialId, message, count: 0 }
+      this.#notes.set(property, { ...known, count: known.count + 1 })
+    }
     for (const entry of result.ledger) {
       const row = this.#faults.get(entry.kind) ?? { injected: 0, bit: 0 }
       this.#faults.set(entry.kind, {
@@ -140,6 +164,7 @@ export class Campaign {
     const checked = [...this.#registry.properties.values()].filter((property) => this.#checked.has(property.id))
     const sometimes = checked.filter((property) => property.mode === 'sometimes').map((property) => property.id)
     const kinds = [...this.#registry.faults.keys()].filter((kind) => this.#faults.has(kind))
+    const rows = this.#tally.rows()
     return {
       trials: this.#trials,
       verdicts: { ...this.#verdicts },
@@ -161,6 +186,8 @@ export class Campaign {
       sometimesSeen: sometimes.filter((id) => this.#seen.has(id)),
       sometimesNeverSeen: sometimes.filter((id) => !this.#seen.has(id)),
       failures: [...this.#groups].map(([signature, group]) => ({ signature, ...group })),
+      ...(rows.length === 0 ? {} : { properties: rows }),
+      ...(this.#notes.size === 0 ? {} : { notes: [...this.#notes.values()] }),
       ...(this.#hasCoverage ? { coverage: this.#coverage.summary() } : {}),
     }
   }
@@ -168,7 +195,8 @@ export class Campaign {
   #addNamed(suite: string, properties: readonly string[], { reached }: TrialResult): void {
     const named = this.#named.get(suite) ?? new Map<string, boolean>()
     this.#named.set(suite, named)
-    for (const id of properties) named.set(id, named.get(id) === true || reached.includes(id))
+    for (const id of properties.filter((one) => one !== APPLIED_OBJECTS_ARE_TAKEN))
+      named.set(id, named.get(id) === true || reached.includes(id))
   }
 
   #group(record: TrialRecord): boolean {

@@ -2,6 +2,7 @@
  * Which trials a campaign runs, in which order: blocks of all suites in turn, under one seed after another. A pure function
  * of the plan, so a campaign can be cut into shards that share nothing, and go on where it was broken off.
  */
+import { hash64 } from '../scenario/canonical.ts'
 
 /** Part `index` of `count`, counted from 1. */
 export interface Shard {
@@ -28,6 +29,8 @@ export interface BlockPlan {
   /** A 32-bit integer. */
   readonly seed: number
   readonly shard: Shard
+  /** The seeds count up, as in journals of earlier releases. Default: false. */
+  readonly countsSeeds?: boolean
   readonly blockTrials: number
   /**
    * Trials of a suite under one seed, before the next seed begins. A trial has to draw all trials before it under its seed, so
@@ -43,17 +46,21 @@ export function printShard({ index, count }: Shard): string {
   return `${index}/${count}`
 }
 
-/**
- * The seeds of a shard, without end. The shards of a campaign divide the seeds `seed`, `seed + 1`, … among themselves: none is
- * left out, none is used twice (within 2^32).
- */
-export function* seedsOf(seed: number, shard: Shard): Generator<number> {
-  for (let place = 0; ; place++) yield seedAt(seed, shard, place)
+/** The seeds of a shard, without end. The shards of a campaign divide the campaign's seeds among themselves. */
+export function* seedsOf(seed: number, shard: Shard, countsSeeds = false): Generator<number> {
+  for (let place = 0; ; place++) yield seedAt(seed, shard, place, countsSeeds)
 }
 
-/** The shard's seed number `place`, counted from 0. */
-export function seedAt(seed: number, { index, count }: Shard, place: number): number {
-  return (seed + index - 1 + place * count) | 0
+/**
+ * The shard's seed number `place`, counted from 0. The first seed of a campaign is `seed` itself. The others are hashed, so that
+ * campaigns with neighbouring seeds have none in common. `countsSeeds`: they count up, as in journals of earlier releases.
+ */
+export function seedAt(seed: number, { index, count }: Shard, place: number, countsSeeds = false): number {
+  const number = index - 1 + place * count
+  if (countsSeeds || number === 0) return (seed + number) | 0
+  // An odd factor gives every number of one campaign another seed.
+  const stride = Number.parseInt(hash64(String(seed)).slice(0, 8), 16)
+  return (seed + Math.imul(number, stride | 1)) | 0
 }
 
 /** Trials that need not be run again. */
@@ -84,7 +91,7 @@ export function* blocksOf(plan: BlockPlan, done: DoneTrials = new DoneTrials()):
   const how = strategy === undefined ? {} : { strategy }
   if (suites.length === 0) return
   let left = plan.most ?? Number.POSITIVE_INFINITY
-  for (const seed of seedsOf(plan.seed, plan.shard)) {
+  for (const seed of seedsOf(plan.seed, plan.shard, plan.countsSeeds)) {
     for (let from = 0; from < seedTrials; from += blockTrials) {
       for (const suite of suites) {
         const count = Math.min(blockTrials, seedTrials - from, left)

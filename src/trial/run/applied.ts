@@ -6,10 +6,22 @@
 import type { Cluster } from '../../cluster/index.ts'
 import { Operator } from '../../cluster/operator.ts'
 import { type KubeObject, keyOf } from '../../objects/index.ts'
-import type { Violation } from '../scenario/registry.ts'
+import type { PropertyDefinition, Violation } from '../scenario/registry.ts'
 
 /** The id of this check in the result of a failed trial, where a property's id usually stands. */
 export const APPLIED_OBJECTS_ARE_TAKEN = 'applied-objects-are-taken'
+
+/** A scenario names this to be checked for nothing else, since an empty list of properties means all of them. */
+export const appliedObjectsAreTaken: PropertyDefinition = {
+  id: APPLIED_OBJECTS_ARE_TAKEN,
+  mode: 'always',
+  onlyByName: true,
+  claim: 'the API accepts every object that a scenario applies',
+  source: 'every trial checks it',
+  trigger: 'none',
+  catches: [],
+  monitor: () => ({}),
+}
 
 /** Calls `fail` for each unexpected refusal, and for each step that should have been refused and was accepted. */
 export function watchApplied(cluster: Cluster, fail: (violation: Violation) => void): void {

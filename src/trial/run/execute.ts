@@ -53,6 +53,14 @@ export interface TrialOptions {
 const MAXIMUM_STEPS_BASE = 1_000_000
 const MAXIMUM_STEPS_PER_NODE = 100_000
 
+/** A user's manifests may have any number of pods, and their trials last as long as the steps need. */
+const MAXIMUM_STEPS_PER_OBJECT = 300_000
+
+function maximumStepsOf({ topology, manifests, objects }: Scenario): number {
+  const forObjects = manifests === undefined ? 0 : MAXIMUM_STEPS_PER_OBJECT * objects.length
+  return MAXIMUM_STEPS_BASE + MAXIMUM_STEPS_PER_NODE * topology.nodes + forObjects
+}
+
 /** Runs a scenario. Never throws for what happens inside the trial: that is the verdict `error`. */
 export function executeScenario(
   scenario: Scenario,
@@ -83,9 +91,10 @@ class Trial {
     const scenario = withKinds(given)
     this.#given = given
     this.#options = options
-    const { maximumSteps = MAXIMUM_STEPS_BASE + MAXIMUM_STEPS_PER_NODE * scenario.topology.nodes } = options
+    const { maximumSteps = maximumStepsOf(scenario) } = options
     const properties = options.goesOn === true ? undefined : registry.propertiesFor(scenario.properties)
-    this.#monitors = new Monitors(scenario, properties, options)
+    const noted = scenario.notes === true ? registry.propertiesFor([]).filter((one) => !properties?.includes(one)) : []
+    this.#monitors = new Monitors(scenario, properties, { ...options, noted })
     this.#play = (watchers) => play(scenario, registry, createCluster, watchers, { ...options, maximumSteps })
   }
 
@@ -152,6 +161,7 @@ class Trial {
       verdict,
       scenarioId: scenarioIdOf(this.#given),
       ...(violation === undefined || verdict !== 'failed' ? {} : { violation }),
+      ...this.#monitors.tolerated(),
       ...(signature === undefined ? {} : { signature }),
       ...(error === undefined ? {} : { error }),
       traceHash: cluster?.kernel.fingerprint() ?? '0000000000000000',

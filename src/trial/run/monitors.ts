@@ -4,6 +4,7 @@
  */
 import type { Cluster } from '../../cluster/index.ts'
 import type { Micros } from '../../kernel/index.ts'
+import { coversObject } from '../scenario/accepted.ts'
 import type { Monitor, PropertyDefinition, Reporter, Violation } from '../scenario/registry.ts'
 import type { FoundViolation, TrialResult } from '../scenario/result.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -18,11 +19,16 @@ export type PropertyListener = (property: string, state: PropertyState) => void
 export interface MonitorsOptions {
   readonly onActivity?: ActivityListener | undefined
   readonly onProperty?: PropertyListener | undefined
+  /** Properties whose violations are only notes. Default: none. */
+  readonly noted?: readonly PropertyDefinition[]
 }
 
 export class Monitors implements Watcher {
   readonly #scenario: Scenario
   readonly #definitions: readonly PropertyDefinition[]
+  readonly #noted: readonly PropertyDefinition[]
+  readonly #notes = new Map<string, FoundViolation>()
+  readonly #accepted = new Map<string, FoundViolation>()
   readonly #judges: boolean
   readonly #monitors: { readonly id: string; readonly monitor: Monitor }[] = []
   readonly #reached = new Set<string>()
@@ -38,11 +44,12 @@ export class Monitors implements Watcher {
   constructor(
     scenario: Scenario,
     definitions: readonly PropertyDefinition[] | undefined,
-    { onActivity, onProperty }: MonitorsOptions = {},
+    { onActivity, onProperty, noted = [] }: MonitorsOptions = {},
   ) {
     this.#scenario = scenario
     this.#judges = definitions !== undefined
     this.#definitions = definitions ?? []
+    this.#noted = noted
     this.#onActivity = onActivity
     this.#onState = onProperty
   }
@@ -61,7 +68,7 @@ export class Monitors implements Watcher {
     this.#cluster = cluster
     if (!this.#judges) return
     watchApplied(cluster, (violation) => this.#fail(cluster, { ...violation, property: APPLIED_OBJECTS_ARE_TAKEN }))
-    for (const definition of this.#definitions) {
+    for (const definition of [...this.#definitions, ...this.#noted]) {
       const { id } = definition
       const start = () => definition.monitor(cluster, this.#reporter(cluster, id), this.#scenario)
       const monitor = this.#while(id, () => this.#labelled(cluster, id, start))
@@ -104,8 +111,29 @@ export class Monitors implements Watcher {
   }
 
   #fail(cluster: Cluster, violation: Violation & { readonly property: string }): void {
-    this.record(violation)
-    cluster.kernel.stop()
+    const tolerated = this.#toleratedIn(violation)
+    if (tolerated === undefined) {
+      this.record(violation)
+      cluster.kernel.stop()
+    } else if (!tolerated.has(violation.property))
+      tolerated.set(violation.property, { ...violation, atMicros: cluster.kernel.now })
+  }
+
+  /** The list for a violation that does not end the trial. */
+  #toleratedIn({ property, subject }: Violation & { readonly property: string }) {
+    if (this.#noted.some(({ id }) => id === property)) return this.#notes
+    const isAccepted = this.#scenario.accepted?.some(
+      (entry) => entry.property === property && coversObject(entry.object, subject),
+    )
+    return isAccepted === true ? this.#accepted : undefined
+  }
+
+  /** The violations that did not end the trial. */
+  tolerated(): Pick<TrialResult, 'accepted' | 'notes'> {
+    return {
+      ...(this.#accepted.size === 0 ? {} : { accepted: [...this.#accepted.values()] }),
+      ...(this.#notes.size === 0 ? {} : { notes: [...this.#notes.values()] }),
+    }
   }
 
   /** The property whose code is running, or threw, as far as that is known. */

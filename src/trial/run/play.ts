@@ -11,6 +11,7 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { UserError } from '../scenario/user-error.ts'
 import { type FaultObserver, FaultSchedule } from './fault-schedule.ts'
 import { OutsideSchedule } from './outside-schedule.ts'
+import { StepSequence } from './step-sequence.ts'
 
 export type CreateCluster = (options: ClusterOptions) => Cluster
 
@@ -72,6 +73,12 @@ export interface Played {
   readonly thrown: readonly unknown[]
 }
 
+interface Schedules {
+  readonly faults: FaultSchedule
+  readonly calls: OutsideSchedule | undefined
+  readonly sequence: StepSequence | undefined
+}
+
 const LOOK_EVERY_MICROS: Micros = SECOND
 
 /** Runs a scenario that has the kinds that it needs (`withKinds`). @throws UserError; anything else that is thrown is in the result */
@@ -131,13 +138,14 @@ class Run {
   }
 
   #phases(cluster: Cluster, faults: FaultSchedule): void {
-    const { durationMicros, settleMicros, core, unhealed, outside } = this.#scenario
+    const { settleMicros, core, unhealed, outside } = this.#scenario
     const { stopAtMicros = Number.POSITIVE_INFINITY, goesOn = false } = this.#options
     for (const watcher of this.#watchers) watcher.watch?.(cluster)
     const calls = outside === undefined ? undefined : new OutsideSchedule(cluster, outside)
-    bootCluster(cluster, this.#scenario)
-    const end = Math.min(durationMicros, stopAtMicros)
-    const isThrough = this.#active(cluster, faults, calls, end)
+    const sequence = bootCluster(cluster, this.#scenario)
+    const end = Math.min(this.#scenario.durationMicros, stopAtMicros)
+    const isThrough = this.#active(cluster, { faults, calls, sequence }, end)
+    const durationMicros = sequence?.isOver === true ? cluster.kernel.now : this.#scenario.durationMicros
     if (isThrough && calls !== undefined && stopAtMicros >= durationMicros)
       for (const watcher of this.#watchers) watcher.onOver?.()
     if (!isThrough || stopAtMicros <= durationMicros || calls !== undefined) return
@@ -154,7 +162,7 @@ class Run {
   }
 
   /** Runs up to `end`, with the faults that are due. False when the run is over. */
-  #active(cluster: Cluster, faults: FaultSchedule, calls: OutsideSchedule | undefined, end: Micros): boolean {
+  #active(cluster: Cluster, { faults, calls, sequence }: Schedules, end: Micros): boolean {
     const { until } = this.#options
     const { kernel } = cluster
     for (;;) {
@@ -162,7 +170,7 @@ class Run {
         faults.nextMoment() ?? Number.POSITIVE_INFINITY,
         calls?.nextMoment() ?? Number.POSITIVE_INFINITY,
       )
-      const look = until === undefined ? end : Math.min(end, kernel.now + LOOK_EVERY_MICROS)
+      const look = until === undefined && sequence === undefined ? end : Math.min(end, kernel.now + LOOK_EVERY_MICROS)
       if (!this.#advance(cluster, Math.min(moment, look))) return false
       if (moment <= look) {
         faults.act(moment)
@@ -170,7 +178,7 @@ class Run {
       }
       if (until?.(cluster) === true) return false
       // A run that ends by itself has no quiet phase.
-      if (moment > look && look === end) return until === undefined
+      if ((moment > look && look === end) || sequence?.isOver === true) return until === undefined
     }
   }
 
@@ -222,16 +230,19 @@ export function clusterOptionsOf(scenario: Scenario, registry: Registry): Cluste
   }
 }
 
-/** Applies the scenario's objects and starts what it has besides faults. */
-export function bootCluster(cluster: Cluster, scenario: Scenario): void {
+/** Applies the scenario's objects and starts what it has besides faults. Returns the sequence of its steps, if it has one. */
+export function bootCluster(cluster: Cluster, scenario: Scenario): StepSequence | undefined {
   const { objects, workload, traffic, nameClients, etcdClients } = scenario
+  let sequence: StepSequence | undefined
   cluster.kernel.intervene('boot', () => {
     cluster.boot(objects)
-    cluster.scheduleWorkload(workload)
+    if (scenario.sequence === undefined) cluster.scheduleWorkload(workload)
+    else sequence = new StepSequence(cluster, scenario, scenario.sequence)
     cluster.startTraffic(traffic)
     if (nameClients !== undefined) cluster.startNameClients(nameClients)
     if (etcdClients !== undefined) cluster.startEtcdClients(etcdClients)
   })
+  return sequence
 }
 
 /** The sentence for a run that used up its events. */

@@ -2,6 +2,7 @@
  * Notes kept with a scenario of the corpus: how its trial ended, where it was found, what it taught. They stand in the scenario's
  * file, so they cannot be lost or mixed up. They have no effect: a run is the same with and without them.
  */
+import type { ManifestOrigin } from './origin.ts'
 import type { TrialResult, Verdict } from './result.ts'
 import type { Scenario } from './scenario.ts'
 
@@ -52,6 +53,8 @@ export interface CheckedAbout {
   readonly object: string
   /** Paths of the files that were checked. */
   readonly manifests: readonly string[]
+  /** The way in which they were read. Missing in entries of earlier releases. */
+  readonly origin?: ManifestOrigin
 }
 
 /**

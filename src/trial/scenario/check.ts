@@ -80,6 +80,8 @@ export function mistakesOf(
   })
   scenario.workload.forEach((step, index) => {
     if (step.atMicros > scenario.durationMicros) complain(`/workload/${index}/atMicros`, ...late(scenario))
+    if (step.pace !== undefined && scenario.sequence === undefined)
+      complain(`/workload/${index}/pace`, 'only the steps of a sequence have a pace', 'add "sequence", or take it out')
     const node = nodeOf(step)
     if (node !== undefined && !nodes.has(node))
       complain(`/workload/${index}/node`, `there is no node "${node}"`, suggest(node, nodes))

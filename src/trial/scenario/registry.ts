@@ -182,6 +182,7 @@ export const FAMILIES = [
   'storage',
   'network',
   'system',
+  'workloads',
   'own',
 ] as const
 

@@ -52,6 +52,10 @@ export interface TrialResult {
   readonly scenarioId: string
   /** Present when the verdict is `failed`. */
   readonly violation?: FoundViolation
+  /** The first violation of each property that the scenario accepts. */
+  readonly accepted?: readonly FoundViolation[]
+  /** The first violation of each property that the scenario checks only for notes. */
+  readonly notes?: readonly FoundViolation[]
   /** Two failures with one signature count as the same. Present when the verdict is `failed` or `error`. */
   readonly signature?: string
   /** Present when the verdict is `error`, `exhausted` or `diverged`. */

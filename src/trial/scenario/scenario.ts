@@ -14,6 +14,7 @@ import type {
 import type { Micros, PrioritySchedule } from '../../kernel/index.ts'
 import type { AppModel } from '../../kubelet/index.ts'
 import type { KubeObject } from '../../objects/index.ts'
+import type { ManifestOrigin } from './origin.ts'
 import type { Sign } from './sign.ts'
 
 export const SCENARIO_FORMAT = 'seatrial/scenario'
@@ -36,6 +37,23 @@ export interface Schedule extends PrioritySchedule {
   readonly kind: 'pct'
 }
 
+/** The waits of a user who gives one command after the other. */
+export interface Sequence {
+  /** The cluster has settled when it has had its desired state for so long. */
+  readonly settledMicros: Micros
+  /** A cluster that lacks its desired state is stuck when no pod has changed for so long. The next step begins all the same. */
+  readonly stuckMicros: Micros
+  /** The longest wait for either. */
+  readonly timeoutMicros: Micros
+}
+
+/** A violation that the user accepts. */
+export interface AcceptedViolation {
+  readonly property: string
+  /** `shop/web` or `Deployment shop/web`; `*` stands for any characters. */
+  readonly object: string
+}
+
 export interface Scenario {
   readonly format: typeof SCENARIO_FORMAT
   readonly version: typeof SCENARIO_VERSION
@@ -52,7 +70,15 @@ export interface Scenario {
   readonly programs?: Readonly<Record<string, Partial<AppModel>>>
   /** Applied in order as soon as the API answers. An object that the API refuses fails the trial. */
   readonly objects: readonly KubeObject[]
+  /** The manifests that objects, cluster and programs were made of. Shrinking leaves these three as they are. Default: none. */
+  readonly manifests?: ManifestOrigin
   readonly workload: readonly WorkloadStep[]
+  /**
+   * The steps run in the order of the list, each by its `pace` and not before its `atMicros`. The active phase ends once
+   * steps and faults are over and the cluster has settled; `durationMicros` is only its limit. Default: each step runs at
+   * its `atMicros`.
+   */
+  readonly sequence?: Sequence
   readonly traffic: readonly TrafficClient[]
   /** Programs in pods that look names up. They need DNS as pods. Default: none. */
   readonly nameClients?: readonly NameClient[]
@@ -95,6 +121,10 @@ export interface Scenario {
   readonly schedule?: Schedule
   /** Property ids to check; empty means all registered ones. */
   readonly properties: readonly string[]
+  /** The general properties that `properties` does not name are checked too. Their violations are only notes. Default: false. */
+  readonly notes?: true
+  /** These violations are counted, and the trial goes on. Default: none. */
+  readonly accepted?: readonly AcceptedViolation[]
   /** Historical bugs switched on. */
   readonly defects: readonly string[]
 }

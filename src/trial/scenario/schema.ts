@@ -10,6 +10,7 @@ import { RESOURCES } from '../../objects/index.ts'
 import type { About } from './about.ts'
 import { type FaultStep, SCENARIO_FORMAT, SCENARIO_VERSION, type Scenario, type Schedule } from './scenario.ts'
 import { CANARY } from './schema-canary.ts'
+import { acceptedViolation, manifestOrigin, sequence } from './schema-manifests.ts'
 import { micros, program, text } from './schema-program.ts'
 import { strings, topology } from './schema-topology.ts'
 import { type Members, type Schema, shape } from './shape.ts'
@@ -50,43 +51,44 @@ type StepOf<K extends WorkloadStep['kind'], Step = WorkloadStep> = Step extends 
   : never
 
 /** The members of each kind of step besides those that all steps have. */
-const STEPS: { readonly [K in WorkloadStep['kind']]: Members<Omit<StepOf<K>, 'id' | 'atMicros' | 'kind' | 'expect'>> } =
-  {
-    apply: { object: kubeObject, 'untilThere?': { const: true } },
-    scale: { ...onWorkload('scale'), replicas: { type: 'integer', minimum: 0 } },
-    'set-image': { ...onWorkload('set-image'), image: text },
-    'restart-rollout': { ...onWorkload('restart-rollout'), token: text },
-    'pause-rollout': onDeployment,
-    'resume-rollout': onDeployment,
-    rollback: onWorkload('rollback'),
-    'delete-pod': { ...onWorkload('delete-pod'), index, 'gracePeriodSeconds?': { type: 'integer', minimum: 0 } },
-    delete: { ...named, ...deletion },
-    'delete-nth': { ...nth, ...deletion },
-    patch: { ...named, ...change },
-    'patch-nth': { ...nth, ...change },
-    'rolling-update': {
-      ...onDeployment,
-      resource: { const: 'replicationcontrollers' },
-      image: text,
-      'periodMicros?': micros,
-    },
-    canary: { ...onDeployment, ...CANARY },
-    cordon: { node: text },
-    uncordon: { node: text },
-    drain: { node: text },
-    'upgrade-nodes': {
-      nodes: { type: 'array', items: text, minItems: 1, uniqueItems: true },
-      'surge?': { type: 'array', items: text, uniqueItems: true },
-      'patienceMicros?': micros,
-      'force?': { type: 'boolean' },
-    },
-    'etcd-member-add': { member: text, learner: { type: 'boolean' } },
-    'etcd-member-promote': { member: text },
-    'etcd-member-remove': { member: text },
-    'etcd-move-leader': { member: text },
-    'etcd-defragment': { member: text },
-    'etcd-compact': {},
-  }
+const STEPS: {
+  readonly [K in WorkloadStep['kind']]: Members<Omit<StepOf<K>, 'id' | 'atMicros' | 'kind' | 'expect' | 'pace'>>
+} = {
+  apply: { object: kubeObject, 'untilThere?': { const: true } },
+  scale: { ...onWorkload('scale'), replicas: { type: 'integer', minimum: 0 }, 'undoAfterMicros?': micros },
+  'set-image': { ...onWorkload('set-image'), image: text },
+  'restart-rollout': { ...onWorkload('restart-rollout'), token: text },
+  'pause-rollout': onDeployment,
+  'resume-rollout': onDeployment,
+  rollback: onWorkload('rollback'),
+  'delete-pod': { ...onWorkload('delete-pod'), index, 'gracePeriodSeconds?': { type: 'integer', minimum: 0 } },
+  delete: { ...named, ...deletion },
+  'delete-nth': { ...nth, ...deletion },
+  patch: { ...named, ...change },
+  'patch-nth': { ...nth, ...change },
+  'rolling-update': {
+    ...onDeployment,
+    resource: { const: 'replicationcontrollers' },
+    image: text,
+    'periodMicros?': micros,
+  },
+  canary: { ...onDeployment, ...CANARY },
+  cordon: { node: text, 'undoAfterMicros?': micros },
+  uncordon: { node: text },
+  drain: { node: text, 'undoAfterMicros?': micros, 'timeoutMicros?': micros },
+  'upgrade-nodes': {
+    nodes: { type: 'array', items: text, minItems: 1, uniqueItems: true },
+    'surge?': { type: 'array', items: text, uniqueItems: true },
+    'patienceMicros?': micros,
+    'force?': { type: 'boolean' },
+  },
+  'etcd-member-add': { member: text, learner: { type: 'boolean' } },
+  'etcd-member-promote': { member: text },
+  'etcd-member-remove': { member: text },
+  'etcd-move-leader': { member: text },
+  'etcd-defragment': { member: text },
+  'etcd-compact': {},
+}
 
 const workloadStep: Schema = {
   type: 'object',
@@ -98,6 +100,7 @@ const workloadStep: Schema = {
       atMicros: micros,
       kind: { const: kind },
       'expect?': { enum: ['refused', 'either'] },
+      'pace?': { enum: ['settled', 'next', 'during'] },
       ...members,
     }),
   ),
@@ -254,6 +257,9 @@ const about: Schema = {
     failed: { type: 'integer', minimum: 0 },
     of: { type: 'integer', minimum: 0 },
     tells: text,
+    propertiesFile: text,
+    morePropertiesFiles: { type: 'array', items: text },
+    check: { type: 'object', properties: { manifests: { type: 'array', items: text }, origin: manifestOrigin } },
   },
 }
 
@@ -275,7 +281,9 @@ export const SCENARIO_SCHEMA = {
       description: 'Behaviour of programs by namespace/workload/container. Wins over apps, member by member.',
     },
     objects: { type: 'array', items: kubeObject },
+    'manifests?': manifestOrigin,
     workload: { type: 'array', items: workloadStep },
+    'sequence?': sequence,
     traffic: { type: 'array', items: trafficClient },
     'nameClients?': { type: 'array', items: nameClient },
     'etcdClients?': { type: 'array', items: etcdClient },
@@ -291,6 +299,8 @@ export const SCENARIO_SCHEMA = {
     'jitter?': { enum: ['drawn', 'mean'] },
     'schedule?': schedule,
     properties: { type: 'array', items: text },
+    'notes?': { const: true },
+    'accepted?': { type: 'array', items: acceptedViolation },
     defects: { type: 'array', items: text },
     'about?': about,
   }),

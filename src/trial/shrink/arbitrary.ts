@@ -22,11 +22,13 @@ const START: Place = { pass: 0, key: 0 }
 export interface ScenarioArbitraryOptions {
   /** Defects to switch on in every scenario. */
   readonly defects?: readonly string[]
-  /** Shrinking leaves the cluster and the replicas as they are. Default: false. */
+  /** Shrinking leaves the cluster and the replicas as they are. Default: only in scenarios of manifests. */
   readonly keepsCluster?: boolean
 }
 
 const CLUSTER_PASSES: readonly string[] = ['cluster smaller', 'replicas fewer']
+/** Without its PodDisruptionBudget, say, a scenario of manifests would fail for a reason that the user does not have. */
+const MANIFEST_PASSES: readonly string[] = [...CLUSTER_PASSES, 'objects out']
 
 export class ScenarioArbitrary extends Arbitrary<Scenario> {
   readonly #source: Arbitrary<Scenario>
@@ -66,7 +68,9 @@ export class ScenarioArbitrary extends Arbitrary<Scenario> {
   }
 
   *#pass(value: Scenario, pass: number, least: number, below: number): Generator<Value<Scenario>> {
-    for (const { key, scenario } of this.#passes[pass]!.candidates(value)) {
+    const { name, candidates } = this.#passes[pass]!
+    if (value.manifests !== undefined && MANIFEST_PASSES.includes(name)) return
+    for (const { key, scenario } of candidates(value)) {
       if (key < least || key >= below) continue
       if (compareSize(scenario, value) >= 0 || mistakesOf(scenario, this.#registry).length > 0) continue
       yield new Value(scenario, { pass, key })

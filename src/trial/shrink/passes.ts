@@ -1,7 +1,7 @@
 /**
  * The passes that make a scenario smaller, in this order: fewer faults, workload steps and traffic, fewer and simpler clients of
  * etcd, fewer objects, fewer hosts lost for good, lost hosts without power, a smaller cluster, fewer replicas, shorter durations,
- * the default schedule, mean latencies, round times. Every candidate is strictly smaller by `sizeOf`, so shrinking ends. The seed
+ * the default schedule, mean latencies, round times, steps that do not overlap. Every candidate is strictly smaller by `sizeOf`, so shrinking ends. The seed
  * never changes. Whether a candidate still fails is not decided here.
  */
 import { workloadOf } from '../../cluster/workload.ts'
@@ -38,6 +38,7 @@ export const SHRINK_PASSES: readonly ShrinkPass[] = [
   { name: 'schedule to the default order', candidates: defaultOrder },
   { name: 'jitter to the mean', candidates: meanJitter },
   { name: 'times to round figures', candidates: roundTimes },
+  { name: 'steps one at a time', candidates: slowerPaces },
 ]
 
 /** The measure that every candidate lowers, compared from left to right. */
@@ -67,7 +68,14 @@ export function sizeOf(scenario: Scenario): readonly number[] {
     scenario.jitter === 'mean' ? 0 : 1,
     [...scenario.faults, ...scenario.workload].reduce((sum, item) => sum + roughness(item.atMicros), 0) +
       scenario.traffic.reduce((sum, client) => sum + roughness(client.startMicros), 0),
+    scenario.workload.filter(({ pace = 'settled' }) => pace !== 'settled').length,
   ]
+}
+
+/** A step that fails in a settled cluster too does not need the overlap with the step before it. */
+function* slowerPaces(scenario: Scenario): Generator<Candidate> {
+  for (const [key, { pace = 'settled', ...step }] of scenario.workload.entries())
+    if (pace !== 'settled') yield { key, scenario: { ...scenario, workload: scenario.workload.with(key, step) } }
 }
 
 /** Without priorities of processes. No suite draws them any more, but stored scenarios may have them. */
@@ -174,7 +182,9 @@ function* shorterDurations(scenario: Scenario): Generator<Candidate> {
   )
   for (const [level, extra] of [SECOND, 10 * SECOND, 30 * SECOND].entries()) {
     const durationMicros = Math.ceil((lastMoment + extra) / SECOND) * SECOND
-    if (durationMicros < scenario.durationMicros) yield { key: level, scenario: { ...scenario, durationMicros } }
+    // A sequence ends by itself.
+    if (durationMicros < scenario.durationMicros && scenario.sequence === undefined)
+      yield { key: level, scenario: { ...scenario, durationMicros } }
   }
   for (let index = 0; index < scenario.faults.length; index++) {
     const fault = scenario.faults[index]!

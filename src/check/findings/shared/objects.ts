@@ -26,7 +26,7 @@ export function nameIn(id: string): string {
 }
 
 /** The budgets that cover the pods of a workload. */
-export function budgetsOf(object: string, subject: CheckSubject): PodDisruptionBudget[] {
+export function budgetsOf(object: string, subject: Pick<CheckSubject, 'workloads' | 'objects'>): PodDisruptionBudget[] {
   const { namespace, labels } = workloadOf(subject, object)
   return subject.objects.filter((candidate): candidate is PodDisruptionBudget => {
     if (candidate.kind !== 'PodDisruptionBudget' || namespaceOf(candidate) !== namespace) return false

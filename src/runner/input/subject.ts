@@ -1,17 +1,20 @@
 /** Manifests from files or from text, with the cluster and the programs that `seatrial check` would give them. */
-import { assertFiles } from '../check/reading/checkable.ts'
-import { printComplaint } from '../check/reading/complaints.ts'
-import { decodeSource } from '../check/reading/decode.ts'
-import type { Complaint, ManifestSet } from '../check/reading/manifest.ts'
-import { type Gathered, readGathered } from '../check/reading/read-files.ts'
-import type { Settings } from '../check/settings.ts'
-import type { CheckSubject } from '../check/subject/subject.ts'
-import { subjectOf } from '../check/subject/subject-of.ts'
-import type { KubernetesRelease } from '../objects/base/releases.ts'
-import { counted } from '../report/index.ts'
-import { gather } from '../runner/input/gather.ts'
-import { readSettings } from '../runner/input/settings.ts'
-import { UserError } from '../trial/index.ts'
+
+import type { Source } from '../../check/fuzz/project.ts'
+import { assertFiles } from '../../check/reading/checkable.ts'
+import { printComplaint } from '../../check/reading/complaints.ts'
+import { decodeSource } from '../../check/reading/decode.ts'
+import type { Complaint, ManifestSet } from '../../check/reading/manifest.ts'
+import { type Gathered, readGathered } from '../../check/reading/read-files.ts'
+import type { Settings } from '../../check/settings.ts'
+import type { CheckSubject } from '../../check/subject/subject.ts'
+import { subjectOf } from '../../check/subject/subject-of.ts'
+import type { KubernetesRelease } from '../../objects/base/releases.ts'
+import { counted } from '../../report/index.ts'
+import { UserError } from '../../trial/index.ts'
+import { gather } from './gather.ts'
+import { readSettings } from './settings.ts'
+import { storedPaths } from './stored-paths.ts'
 
 /**
  * A file or a folder, or the manifests themselves: text with a line break in it, text that begins with `{`, or bytes, such as
@@ -23,6 +26,8 @@ export interface ReadSubject {
   readonly subject: CheckSubject
   /** What `seatrial.yaml` says. */
   readonly settings: Settings
+  /** The files that were read, for scenarios that are kept. */
+  readonly source: Source
   readonly manifests: ManifestSet['manifests']
   readonly complaints: readonly Complaint[]
 }
@@ -57,7 +62,9 @@ export function readSubject(
   const { objects, manifests, complaints } = readObjects(sources, folder, settings.cluster.kubernetes)
   const set: ManifestSet = { title: '', objects, manifests, complaints, sources: [], rendered: 'as is' }
   const { subject } = subjectOf(set, { settings, seed })
-  return { subject, settings, manifests, complaints }
+  const list = listOf(sources)
+  const source: Source = { paths: list.every(isPath) ? storedPaths(folder, list) : [], asIs: true }
+  return { subject, settings, source, manifests, complaints }
 }
 
 /** @throws UserError that names every error among the complaints */
