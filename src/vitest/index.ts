@@ -12,6 +12,7 @@ import { type Matching, toHold, toSurvive, vainOf } from './matchers.ts'
 import { withNamedInvariants } from './named-invariants.ts'
 import { planOf, type TrialOptions } from './plan.ts'
 import { type Site, siteOf } from './site.ts'
+import { withTodaysManifests } from './todays-scenario.ts'
 
 export type { Load } from './load.ts'
 export type { Occasion } from './manifest-trials.ts'
@@ -51,7 +52,7 @@ function define(make: typeof test | typeof test.only | typeof test.skip) {
 
 /** Runs the trials of one test. @throws Error for a failure, UserError for a mistake */
 async function sail(title: string, options: TrialOptions, context: TestContext, site: Site): Promise<void> {
-  const named = await withNamedInvariants(options)
+  const named = await withNamedInvariants(await withTodaysManifests(options))
   const plan = planOf(title, named.options)
   const judgement = judge(plan)
   const failure = (await judgeAgain(plan, judgement)) ?? judgement.failure

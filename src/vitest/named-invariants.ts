@@ -2,9 +2,9 @@
 
 import { resolve } from 'node:path'
 import { unlessAccepted } from '../check/invariants/excusing.ts'
-import { isPath } from '../manifests/read.ts'
 import { invariantFiles } from '../runner/input/invariants.ts'
 import { readSettingsFile } from '../runner/input/settings.ts'
+import { isPath } from '../runner/input/subject.ts'
 import { loadRegistry, ownPropertiesOf } from '../runner/registry.ts'
 import type { PropertyDefinition, Registry } from '../trial/index.ts'
 import type { TrialOptions } from './plan.ts'

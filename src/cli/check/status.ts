@@ -1,7 +1,7 @@
 /** The exit status of `seatrial check`. */
 import { isUntested } from '../../check/invariants/text.ts'
 import type { ManifestSet } from '../../check/reading/manifest.ts'
-import { INTERRUPTED_STATUS } from '../campaign/run.ts'
+import { INTERRUPTED_STATUS } from '../campaign/status.ts'
 import type { CheckFlags } from './flags.ts'
 import type { SetOutcome } from './one-set.ts'
 
