@@ -111,11 +111,6 @@ export class SetCheck {
     return this.#done
   }
 
-  /** True if seatrial.yaml accepts the finding for this object, such as `Deployment shop/web`. */
-  isAccepted(finding: string, object: string): boolean {
-    return acceptedBy(this.#options.settings, finding, object, this.#options.today) !== undefined
-  }
-
   /** Adds what a run showed: one of this check, or one of an earlier check that was tried again. */
   add(shown: Shown): void {
     const finding = numbered(this.#withAcceptance(findingOf(shown, this.subject, this.#set)), this.#findings)
@@ -150,7 +145,7 @@ export class SetCheck {
     return {
       ...outcome,
       occasions: withViolations(outcome.occasions, findings),
-      findings: [...findings.map((finding) => this.#withAcceptance(finding)), ...outcome.findings],
+      findings: [...findings, ...outcome.findings],
       untested: [...outcome.untested, ...untested],
       invariants,
     }

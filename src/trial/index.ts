@@ -98,7 +98,7 @@ export {
 } from './run/play.ts'
 export { runScenario } from './run/run.ts'
 export { type About, aboutOf, groupOf, shapeOf } from './scenario/about.ts'
-export { coversObject } from './scenario/accepted.ts'
+export { coversObject, isAccepted } from './scenario/accepted.ts'
 export { canonicalText, hash64 } from './scenario/canonical.ts'
 export { assertRunnable, mistakesOf, type ScenarioMistake } from './scenario/check.ts'
 export { chooseProperties, familyOf, fitsPattern } from './scenario/choose-properties.ts'
@@ -134,6 +134,7 @@ export {
 export { SCENARIO_SCHEMA } from './scenario/schema.ts'
 export { signatureOf, subjectKind } from './scenario/signature.ts'
 export { nearest, nearestByLastPart, probably, suggest, UserError, type UserErrorParts } from './scenario/user-error.ts'
+export { CLUSTER, violatedObject } from './scenario/violated-object.ts'
 export { ScenarioArbitrary } from './shrink/arbitrary.ts'
 export { compareSize, SHRINK_PASSES, sizeOf } from './shrink/passes.ts'
 export {

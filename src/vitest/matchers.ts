@@ -1,10 +1,12 @@
 /** Matchers for scenarios: `toSurvive` and `toHold`, for tests that are not written with `trial`. */
+
 import type { Arbitrary } from 'fast-check'
 import type { TestContext } from 'vitest'
 import { counted } from '../report/index.ts'
 import { type PropertyDefinition, type Scenario, UserError, type UserErrorParts } from '../trial/index.ts'
 import { annotateAtOnce, gather } from './evidence.ts'
 import { type Judgement, judge } from './judge.ts'
+import { assertNoNamedInvariants } from './named-invariants.ts'
 import { type JudgingOptions, type Plan, planOf, type TrialOptions } from './plan.ts'
 
 export type SurviveOptions = JudgingOptions
@@ -49,6 +51,7 @@ function answerOf(state: State, subject: unknown, options: JudgingOptions, other
   const title = state.task?.name ?? state.currentTestName ?? 'a scenario'
   // A matcher has no scenarios of its own in the corpus.
   const plan = { ...planOf(title, { ...options, ...sourceOf(subject) }), name: undefined }
+  assertNoNamedInvariants({ ...options, ...sourceOf(subject) })
   const judgement = judge(plan)
   const { failure } = judgement
   // If nothing was checked, the matcher fails, with and without `not`.

@@ -9,17 +9,17 @@ import {
   type Scenario,
   type TrialError,
   type TrialOptions,
+  violatedObject,
 } from '../../trial/index.ts'
 import { excusing } from './excusing.ts'
-import { violatedObject } from './violated-object.ts'
 
-export interface ObjectViolation extends Pick<FoundViolation, 'property' | 'message' | 'atMicros'> {
-  /** `Deployment/shop/web`, or `cluster`. */
+export interface ObjectViolation extends Pick<FoundViolation, 'property' | 'subject' | 'message'> {
+  /** `Deployment shop/web`, or `cluster`. */
   readonly object: string
 }
 
 export interface JudgedRun {
-  /** The first violation of each invariant by each object, in the order of time. */
+  /** The first violation of each invariant by each subject, in the order of time. */
   readonly violations: readonly ObjectViolation[]
   readonly reached: readonly string[]
   readonly seen: readonly string[]
@@ -35,10 +35,11 @@ export function judgeRun(scenario: Scenario, registry: Registry, options: TrialO
   for (const [id, defect] of registry.defects) collecting.defects.set(id, defect)
   for (const definition of registry.propertiesFor(scenario.properties)) {
     const { id: property } = definition
-    const collector = excusing(definition, (violation, atMicros) => {
+    const collector = excusing(definition, (violation) => {
       const object = violatedObject(violation, scenario.objects)
-      const key = `${property} ${object}`
-      if (!violations.has(key)) violations.set(key, { property, object, atMicros, message: violation.message })
+      const { subject, message } = violation
+      const key = `${property} ${subject}`
+      if (!violations.has(key)) violations.set(key, { property, subject, object, message })
       return true
     })
     collecting.properties.set(property, collector)

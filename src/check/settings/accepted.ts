@@ -2,7 +2,7 @@
  * Findings that a user accepts: which entry covers a finding, and which entries have expired. Days are texts such as
  * `2027-03-01`.
  */
-import { coversObject, type UserErrorParts } from '../../trial/index.ts'
+import { coversObject, type Scenario, type UserErrorParts } from '../../trial/index.ts'
 import type { AcceptedFinding, Settings } from '../settings.ts'
 
 /**
@@ -26,6 +26,17 @@ export function acceptancesInForce(
   today: string,
 ): readonly AcceptedFinding[] {
   return accepted.filter((entry) => !hasEnded(entry, today))
+}
+
+/** The entries for these own invariants, as a scenario holds them. */
+export function acceptedViolations(
+  settings: Pick<Settings, 'accepted'>,
+  invariants: readonly string[],
+  today: string,
+): NonNullable<Scenario['accepted']> {
+  return acceptancesInForce(settings, today)
+    .filter(({ finding }) => invariants.includes(finding))
+    .map(({ finding, object }) => ({ property: finding, object }))
 }
 
 /** One note for each entry whose last day is over. */

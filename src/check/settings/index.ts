@@ -1,5 +1,5 @@
 /** A user's settings for the cluster and the programs: read, checked and written. */
-export { acceptedBy, endedAcceptances } from './accepted.ts'
+export { acceptedBy, acceptedViolations, endedAcceptances } from './accepted.ts'
 export { clusterFrom } from './cluster-from.ts'
 export { parseNodes } from './nodes.ts'
 export { parseSettings } from './parse.ts'

@@ -4,18 +4,19 @@ import type { ObjectViolation } from '../../check/invariants/judge-run.ts'
 import { type InvariantRun, SETTLE_MICROS } from '../../check/invariants/runs.ts'
 import type { ShrunkViolation } from '../../check/invariants/shrink.ts'
 import { InvariantTally } from '../../check/invariants/tally.ts'
-import { CLUSTER } from '../../check/invariants/violated-object.ts'
 import { occasionIn } from '../../check/occasions/index.ts'
-import type { CheckFinding, SourcePlace } from '../../check/outcome.ts'
+import type { CheckFinding } from '../../check/outcome.ts'
 import type { ManifestSet } from '../../check/reading/manifest.ts'
 import { placeOf } from '../../check/report/findings.ts'
 import type { SetCheck } from '../../check/set-check.ts'
+import { acceptedBy, acceptedViolations } from '../../check/settings/index.ts'
 import { counted } from '../../report/index.ts'
 import { ownModuleOf } from '../../runner/own-modules.ts'
 import type { Session } from '../../runner/session.ts'
 import { retire } from '../../trial/campaign/check-entries.ts'
+import { CLUSTER } from '../../trial/index.ts'
 import { type Judging, judgeRuns, type RunResult } from './invariant-runs.ts'
-import { entriesOf, folderOf, isOfInvariant, renewed, withReplay } from './keep.ts'
+import { checkedOf, entriesOf, folderOf, isOfInvariant, renewed, withReplay } from './keep.ts'
 import type { SetOptions } from './one-set.ts'
 import type { OwnInvariant } from './own-invariants.ts'
 
@@ -51,7 +52,7 @@ export async function checkInvariants(
     const shrunk = new Map<string, ShrunkViolation>()
     const findings = await Promise.all(
       invariants.map(async (invariant) => {
-        const found = violationsOf(invariant, results, (object) => placeIn(set, invariant, object), check)
+        const found = violationsOf(invariant, results, set, options)
         if (found === undefined) return []
         const { finding, scenario, object } = found
         if (aside !== undefined) return finding
@@ -60,8 +61,11 @@ export async function checkInvariants(
         const smallest = await session.pool.run({ kind: 'shrink-violation', scenario, maximumExecutions })
         shrunk.set(invariant.id, smallest)
         const { result, story } = smallest
-        const explanation = `${result.violation?.message ?? finding.explanation}.${found.remark}`
-        const about = { check: { finding: invariant.id, object, manifests: options.paths }, ...ownModuleOf(session) }
+        const explanation = `${result.violation?.message ?? finding.explanation}.`
+        const about = {
+          check: { ...checkedOf(check.subject, options), finding: invariant.id, object: idOf(object) },
+          ...ownModuleOf(session),
+        }
         return withReplay(session, { ...finding, explanation, story }, smallest, about)
       }),
     )
@@ -77,38 +81,41 @@ export async function checkInvariants(
 function violationsOf(
   invariant: OwnInvariant,
   results: readonly RunResult[],
-  placeFor: (object: string) => SourcePlace,
-  check: SetCheck,
+  set: ManifestSet,
+  { settings, today }: SetOptions,
 ) {
-  const { id } = invariant
+  const { id, place } = invariant
+  const acceptanceOf = ({ subject, object }: ObjectViolation) =>
+    acceptedBy(settings, id, object, today) ?? acceptedBy(settings, id, subject, today)
   const all = results.flatMap(({ run, violations }) =>
-    violations
-      .filter(({ property }) => property === id)
-      .map((violation, index) => ({ run, violation, isFirst: index === 0 })),
+    violations.filter(({ property }) => property === id).map((violation) => ({ run, violation })),
   )
-  const isOpen = ({ violation }: { readonly violation: ObjectViolation }) =>
-    !check.isAccepted(id, placeFor(violation.object).object)
-  // A replay ends at its first violation, which should be one that is not accepted.
-  const chosen = all.find((one) => one.isFirst && isOpen(one)) ?? all[0]
-  if (chosen === undefined) return undefined
-  const hidden = isOpen(chosen) ? undefined : all.find(isOpen)
-  const { object, message } = chosen.violation
-  const objects = new Set([(hidden ?? chosen).violation.object, ...all.map(({ violation }) => violation.object)])
+  const open = all.filter(({ violation }) => acceptanceOf(violation) === undefined)
+  const shown = open.length > 0 ? open : all
+  const [first] = shown
+  if (first === undefined) return undefined
+  const acceptance = acceptanceOf(first.violation)
+  const objects = new Set(shown.map(({ violation }) => violation.object))
   const finding: CheckFinding = {
     id,
-    places: [...objects].map(placeFor),
+    places: [...objects].map((object) => placeOf(set, idOf(object), '') ?? { ...place, object: CLUSTER }),
     title: violationTitle(invariant),
-    explanation: message,
+    explanation: first.violation.message,
     story: [],
-    occasions: [...new Set(all.map(({ run }) => run.occasion))],
+    occasions: [...new Set(shown.map(({ run }) => run.occasion))],
+    ...(acceptance && {
+      accepted: { reason: acceptance.reason, ...(acceptance.until && { until: acceptance.until }) },
+    }),
   }
-  const remark =
-    hidden === undefined ? '' : ` That is accepted, but a later violation is not: ${hidden.violation.message}.`
-  return { finding, object, remark, scenario: { ...chosen.run.scenario, properties: [id] } }
+  // The story of an open violation goes past the accepted ones.
+  const accepted = acceptance === undefined ? acceptedViolations(settings, [id], today) : []
+  const scenario = { ...first.run.scenario, properties: [id], ...(accepted.length === 0 ? {} : { accepted }) }
+  return { finding, object: first.violation.object, scenario }
 }
 
-function placeIn(set: ManifestSet, { place }: OwnInvariant, object: string): SourcePlace {
-  return placeOf(set, object, '') ?? { ...place, object: CLUSTER }
+/** `Deployment shop/web` -> `Deployment/shop/web` */
+function idOf(object: string): string {
+  return object.replace(' ', '/')
 }
 
 /**
@@ -126,7 +133,7 @@ async function judgeKept(
   for (const entry of entriesOf(session, paths).filter(isOfInvariant)) {
     const { finding, object } = entry.about.check
     const shows = ({ violations }: RunResult) =>
-      violations.some((one) => one.property === finding && one.object === object)
+      violations.some((one) => one.property === finding && idOf(one.object) === object)
     const scenario = tally.working.includes(finding) && !results.some(shows) ? renewed(subject, entry) : undefined
     if (scenario === undefined) continue
     const run: InvariantRun = {

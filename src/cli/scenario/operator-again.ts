@@ -2,7 +2,9 @@
  * A recording of `seatrial operator` holds what the operator did, so it fails at every commit. To find the commit that brought the mistake, its
  * run is played again with the operator of each.
  */
+
 import { dirname, join } from 'node:path'
+import { propertiesFlags } from '../../runner/own-modules.ts'
 import { parseKept, scenarioIdOf } from '../../trial/index.ts'
 import { quoted } from './quoted.ts'
 
@@ -16,7 +18,7 @@ export function operatorAgain(text: string, file: string, folder: string): strin
   const program = [process.execPath, process.argv[1] ?? 'seatrial'].map(quoted).join(' ')
   const corpus = quoted(join(folder, 'corpus'))
   const what = about.operator.project.map(quoted).join(' ')
-  const again = `--again ${scenarioIdOf(scenario)} --dir ${quoted(folder)}`
+  const again = `--again ${scenarioIdOf(scenario)} --dir ${quoted(folder)}${propertiesFlags(about)}`
   return `mkdir -p ${corpus} && cp ${quoted(file)} ${corpus} && ${program} operator ${what} ${again}`
 }
 

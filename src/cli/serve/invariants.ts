@@ -1,27 +1,17 @@
 /** The user's own invariants in a served cluster: each violation is printed at once, and gets its story at the end. */
-import { unlessAccepted } from '../../check/invariants/excusing.ts'
-import type { Settings } from '../../check/settings.ts'
 import { moment, printStory, storyOf } from '../../report/index.ts'
 import { endsWithin } from '../../runner/bounded.ts'
 import type { Session } from '../../runner/session.ts'
-import type { FoundViolation, LiveOptions, LiveResult, Scenario, Violation } from '../../trial/index.ts'
+import type { FoundViolation, LiveOptions, LiveResult, Scenario } from '../../trial/index.ts'
 
 /** Real time for one stride of the cluster, which takes milliseconds unless an invariant loops. */
 const STRIDE_MILLIS_MAXIMUM = 30_000
 
 export class ServedInvariants {
   readonly #session: Session
-  /** By id, the first violation that seatrial.yaml accepts. */
-  readonly #accepted = new Map<string, string>()
 
-  /** Changes the session's registry, so that accepted violations are not reported. */
-  constructor(session: Session, settings: Pick<Settings, 'accepted'>, today: string) {
+  constructor(session: Session) {
     this.#session = session
-    const { properties } = session.registry
-    for (const id of session.own) {
-      const onAccepted = ({ message }: Violation) => this.#accepted.set(id, this.#accepted.get(id) ?? message)
-      properties.set(id, unlessAccepted(properties.get(id)!, settings, today, onAccepted))
-    }
   }
 
   get options(): LiveOptions {
@@ -39,12 +29,11 @@ export class ServedInvariants {
     return violations.filter(({ property }) => this.#session.own.includes(property))
   }
 
-  /** The recording, so that its replay ends at the first violation of an own invariant and at no accepted one. */
+  /** The recording, so that its replay ends at the first violation of an own invariant. */
   recordingOf(result: LiveResult): Scenario {
     const { scenario } = result
     const violated = this.violationsIn(result).map(({ property }) => property)
-    const properties = violated.length > 0 ? violated : scenario.properties.filter((id) => !this.#accepted.has(id))
-    return { ...scenario, properties }
+    return violated.length === 0 ? scenario : { ...scenario, properties: violated }
   }
 
   /** A line for each invariant. `pending`: the violations that the end of a trial would have been. */
@@ -53,10 +42,10 @@ export class ServedInvariants {
     return own.map((id) => {
       const isOf = ({ property }: FoundViolation) => property === id
       const [violation, waiting] = [result.violations.find(isOf), pending.find(isOf)]
-      const accepted = this.#accepted.get(id)
+      const accepted = result.accepted.find(isOf)
       const met = registry.properties.get(id)?.mode === 'sometimes' ? result.seen : result.reached
       if (violation !== undefined) return `${id}: VIOLATED at ${moment(violation.atMicros)}: ${violation.message}`
-      if (accepted !== undefined) return `${id}: violated, and accepted in seatrial.yaml: ${accepted}`
+      if (accepted !== undefined) return `${id}: violated, and accepted in seatrial.yaml: ${accepted.message}`
       if (waiting !== undefined) return `${id}: undecided, since the cluster ended first: ${waiting.message}`
       return `${id}: ${met.includes(id) ? 'held' : 'never reached, so not tested'}`
     })

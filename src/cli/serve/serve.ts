@@ -1,7 +1,10 @@
 /** `seatrial serve`: a cluster for real clients, until a command ends or the user interrupts. */
+
 import { existsSync, statSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
+import { acceptedViolations } from '../../check/settings/index.ts'
 import { writeTextAtomically } from '../../runner/disk/files.ts'
+import { todaysDate } from '../../runner/input/projects.ts'
 import { readManifestSets } from '../../runner/input/sets.ts'
 import { readSettings, readSettingsFile, type SettingsFlags } from '../../runner/input/settings.ts'
 import { ownModuleOf, propertiesFlags } from '../../runner/own-modules.ts'
@@ -65,9 +68,10 @@ async function serve(
   const speed = speedOf(flags.speed)
   const port = flags.port === undefined ? undefined : parseCount(flags.port, '--port', PORT_MAXIMUM)
   assertOutputs(io, flags.html === undefined ? {} : { html: flags.html })
-  const scenario = await scenarioOf(io, what, flags, registry)
+  const accepted = acceptedViolations(readSettingsFile(io.folder, what).settings, session.own, todaysDate())
+  const scenario = { ...(await scenarioOf(io, what, flags, registry)), ...(accepted.length === 0 ? {} : { accepted }) }
   const account = flags.serviceAccount === undefined ? undefined : accountIn(scenario, flags.serviceAccount)
-  const invariants = new ServedInvariants(session, readSettingsFile(io.folder, what).settings, today())
+  const invariants = new ServedInvariants(session)
   let failure: unknown
   let onEnd = () => {}
   const ended = new Promise<void>((settle) => {
@@ -173,7 +177,7 @@ async function scenarioOf(io: Io, what: readonly string[], flags: ServeFlags, re
       return served(kept.scenario, registry, options)
     }
   }
-  const { settings, upgrade } = readSettings(io.folder, what, flags, today())
+  const { settings, upgrade } = readSettings(io.folder, what, flags, todaysDate())
   if (upgrade !== undefined)
     throw new UserError({
       what: 'a served cluster has one release',
@@ -188,10 +192,6 @@ async function scenarioOf(io: Io, what: readonly string[], flags: ServeFlags, re
     throw new UserError({ what: why, where: `${file}:${line}`, ...(mend === undefined ? {} : { mend }) })
   }
   return scenarioOfSets(sets, settings, registry, options)
-}
-
-function today(): string {
-  return new Date().toISOString().slice(0, 10)
 }
 
 function isScenarioFile(io: Io, path: string): boolean {

@@ -34,6 +34,8 @@ export interface LiveResult {
   /** The trace hash at the end. */
   readonly traceHash: string
   readonly violations: readonly FoundViolation[]
+  /** The first violation of each property that the scenario accepts. */
+  readonly accepted: readonly FoundViolation[]
   readonly reached: readonly string[]
   /** Properties of mode `sometimes` that held. */
   readonly seen: readonly string[]
@@ -274,6 +276,7 @@ export class LiveRun {
       isRecorded: this.#isRecorded,
       traceHash: this.cluster.kernel.fingerprint(),
       violations,
+      accepted: this.#monitors.flatMap((one) => one.tolerated().accepted ?? []),
       reached,
       seen: this.#monitors.flatMap((one) => one.seen()),
       ledger: this.#faults.ledger(),

@@ -4,7 +4,7 @@
  */
 import type { Cluster } from '../../cluster/index.ts'
 import type { Micros } from '../../kernel/index.ts'
-import { coversObject } from '../scenario/accepted.ts'
+import { isAccepted } from '../scenario/accepted.ts'
 import type { Monitor, PropertyDefinition, Reporter, Violation } from '../scenario/registry.ts'
 import type { FoundViolation, TrialResult } from '../scenario/result.ts'
 import type { Scenario } from '../scenario/scenario.ts'
@@ -125,12 +125,9 @@ export class Monitors implements Watcher {
   }
 
   /** The list for a violation that does not end the trial. */
-  #toleratedIn({ property, subject }: Violation & { readonly property: string }) {
-    if (this.#noted.some(({ id }) => id === property)) return this.#notes
-    const isAccepted = this.#scenario.accepted?.some(
-      (entry) => entry.property === property && coversObject(entry.object, subject),
-    )
-    return isAccepted === true ? this.#accepted : undefined
+  #toleratedIn(violation: Violation & { readonly property: string }) {
+    if (this.#noted.some(({ id }) => id === violation.property)) return this.#notes
+    return isAccepted(violation, this.#scenario) ? this.#accepted : undefined
   }
 
   /** The violations that did not end the trial. */
