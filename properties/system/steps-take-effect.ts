@@ -13,6 +13,7 @@ const PATIENCE_MICROS: Micros = 30_000_000
 function isLong(step: WorkloadStep): boolean {
   return (
     step.kind === 'drain' ||
+    step.kind === 'upgrade-nodes' ||
     step.kind === 'rolling-update' ||
     step.kind === 'canary' ||
     ('undoAfterMicros' in step && step.undoAfterMicros !== undefined) ||
@@ -38,7 +39,7 @@ export const stepsTakeEffect: PropertyDefinition = {
   mode: 'always',
   claim: 'every step of a user succeeds within 30 s and changes the object as requested',
   except:
-    'for drains, rolling updates, changes that are reverted and applies that another step crosses; and while the cluster is disturbed',
+    'for drains, upgrades of nodes, rolling updates, changes that are reverted and applies that another step crosses; and while the cluster is disturbed',
   source: 'kubernetes API conventions, "Verbs on Resources"; kubectl v1.33',
   trigger: 'the API accepted a step',
   catches: ['planted-hasty-answers'],

@@ -43,7 +43,16 @@ export function beginOf({ objects }: Project, programs: Programs): Micros {
   return UP_MICROS + longestStart(workloadsOf(objects), programs)
 }
 
-export function fitted(project: Project, programs: Programs, drawn: readonly DrawnStep[]): Fitted {
+/** Without faults, further replicas of the control plane change nothing for the pods, and double the events of a trial. */
+const SINGLE_CONTROL_PLANE = { etcdMembers: 1, apiServers: 1, controllerManagers: 1, schedulers: 1 }
+
+export interface Drawn {
+  readonly programs: Programs
+  readonly steps: readonly DrawnStep[]
+  readonly isHighlyAvailable: boolean
+}
+
+export function fitted(project: Project, { programs, steps: drawn, isHighlyAvailable }: Drawn): Fitted {
   const { objects, origin, accepted } = project
   const inventory = inventoryOf(objects)
   const timeoutMicros = TIMEOUT_MICROS + timeNeeded({ ...inventory, programs, seed: 0 }, 0)
@@ -70,7 +79,7 @@ export function fitted(project: Project, programs: Programs, drawn: readonly Dra
   const options = { startMicros: atMicros, without: stopped }
   const rate = RATE * Math.max(1, clientsFor(inventory, project.topology, options).length)
   return {
-    topology,
+    topology: isHighlyAvailable ? topology : { ...topology, ...SINGLE_CONTROL_PLANE },
     programs,
     objects,
     manifests: origin,

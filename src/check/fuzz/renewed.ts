@@ -20,7 +20,8 @@ export function renewed(kept: Scenario, origin: ManifestOrigin, project: Project
   if (!hasChanged(origin, project)) return scenario
   const [programs] = project.programs
   if (kept.sequence !== undefined) {
-    const { accepted: _all, traffic, ...today } = fitted(project, programs, kept.workload)
+    const drawn = { programs, steps: kept.workload, isHighlyAvailable: kept.topology.etcdMembers > 1 }
+    const { accepted: _all, traffic, ...today } = fitted(project, drawn)
     // A failure that needed no client is not given one.
     return withKinds({ ...scenario, ...today, traffic: kept.traffic.length === 0 ? [] : traffic })
   }

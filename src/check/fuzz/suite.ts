@@ -79,7 +79,7 @@ function scenarios(registry: Registry, project: Project, options: SuiteOptions):
     name: options.id,
     seed: String(seed),
     apps: {},
-    ...fitted(project, programs, steps),
+    ...fitted(project, { programs, steps, isHighlyAvailable: faults.length > 0 }),
     faults,
     settleMicros: SETTLE_MICROS,
     properties: options.properties,

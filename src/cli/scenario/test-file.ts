@@ -7,9 +7,9 @@ import type { Session } from '../../runner/session.ts'
 import { fileStemOf, type Scenario, type TrialResult, UserError } from '../../trial/index.ts'
 
 /** The path of the test of a failure. @throws UserError for a file that Vitest would not run */
-export function testFileOf({ testPlace, io }: Session, scenario: Scenario, signature: string): string {
+export function testFileOf({ testPlace, dir, io }: Session, scenario: Scenario, signature: string): string {
   if (/\.(test|spec)\.m?[jt]s$/.test(testPlace)) return testPlace
-  if (!/\.([cm]?[jt]s|json|ya?ml)$/.test(testPlace))
+  if (testPlace === dir || !/\.([cm]?[jt]s|json|ya?ml)$/.test(testPlace))
     return join(testPlace, `${fileStemOf(scenario, signature)}.test.ts`)
   throw new UserError({
     what: 'Vitest does not take this file for a test',
