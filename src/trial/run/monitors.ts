@@ -19,6 +19,8 @@ export type PropertyListener = (property: string, state: PropertyState) => void
 export interface MonitorsOptions {
   readonly onActivity?: ActivityListener | undefined
   readonly onProperty?: PropertyListener | undefined
+  /** An object that the API refuses is no violation. Default: false. */
+  readonly ignoresRefusals?: boolean
   /** Properties whose violations are only notes. Default: none. */
   readonly noted?: readonly PropertyDefinition[]
 }
@@ -30,6 +32,7 @@ export class Monitors implements Watcher {
   readonly #notes = new Map<string, FoundViolation>()
   readonly #accepted = new Map<string, FoundViolation>()
   readonly #judges: boolean
+  readonly #ignoresRefusals: boolean
   readonly #monitors: { readonly id: string; readonly monitor: Monitor }[] = []
   readonly #reached = new Set<string>()
   readonly #seen = new Set<string>()
@@ -44,11 +47,12 @@ export class Monitors implements Watcher {
   constructor(
     scenario: Scenario,
     definitions: readonly PropertyDefinition[] | undefined,
-    { onActivity, onProperty, noted = [] }: MonitorsOptions = {},
+    { onActivity, onProperty, noted = [], ignoresRefusals = false }: MonitorsOptions = {},
   ) {
     this.#scenario = scenario
     this.#judges = definitions !== undefined
     this.#definitions = definitions ?? []
+    this.#ignoresRefusals = ignoresRefusals
     this.#noted = noted
     this.#onActivity = onActivity
     this.#onState = onProperty
@@ -67,7 +71,8 @@ export class Monitors implements Watcher {
   watch(cluster: Cluster): void {
     this.#cluster = cluster
     if (!this.#judges) return
-    watchApplied(cluster, (violation) => this.#fail(cluster, { ...violation, property: APPLIED_OBJECTS_ARE_TAKEN }))
+    if (!this.#ignoresRefusals)
+      watchApplied(cluster, (violation) => this.#fail(cluster, { ...violation, property: APPLIED_OBJECTS_ARE_TAKEN }))
     for (const definition of [...this.#definitions, ...this.#noted]) {
       const { id } = definition
       const start = () => definition.monitor(cluster, this.#reporter(cluster, id), this.#scenario)
