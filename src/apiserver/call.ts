@@ -30,6 +30,8 @@ export class RunningCall implements StorageReceiver, FreshnessWaiter, TimerTarge
   isOver = false
   /** It waits for a webhook outside of the simulation, whose time is not that of the cluster. */
   isOutside = false
+  /** The controller within kube-controller-manager that made the call. */
+  controller: string | undefined
   /** Its seats, on a server with priority and fairness. */
   ticket: Ticket | undefined
   readonly #steps: Steps<ApiResponse>

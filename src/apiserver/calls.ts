@@ -82,12 +82,14 @@ export class Calls implements TimerTarget {
     else this.#start(from, call, out.now, undefined, out)
   }
 
-  #start(from: ProcessId, { id, user, request }: ApiCall, since: Micros, ticket: Ticket | undefined, out: Out): void {
+  #start(from: ProcessId, sent: ApiCall, since: Micros, ticket: Ticket | undefined, out: Out): void {
+    const { id, user, request } = sent
     if (isWrite(request)) this.#writesInFlight++
     else this.#readsInFlight++
     const steps = route(this.context, request as CallRequest)
     const call = new RunningCall(this, from, id, user, request, steps, since)
     call.ticket = ticket
+    call.controller = sent.controller
     this.#run(call, out)
   }
 
@@ -101,10 +103,10 @@ export class Calls implements TimerTarget {
     )
   }
 
-  #refuse(from: ProcessId, { id, user, request }: ApiCall, out: Out, status = TOO_MANY): void {
+  #refuse(from: ProcessId, call: ApiCall, out: Out, status = TOO_MANY): void {
     const response: ApiResponse = { code: status.code, body: status }
-    this.#noteHandled(user, request, response, out)
-    out.stream(from, { type: 'api-reply', id, response } as Message)
+    this.#noteHandled(call, response, out)
+    out.stream(from, { type: 'api-reply', id: call.id, response } as Message)
   }
 
   #isFull(request: ApiRequest): boolean {
@@ -159,7 +161,7 @@ export class Calls implements TimerTarget {
     invariant(this.#writesInFlight >= 0 && this.#readsInFlight >= 0, 'apiserver: every call is counted once')
     // The fact of a write that failed afterwards has the revision that was stored.
     const noted = response === result ? result : { ...result, code: response.code }
-    if (call.client !== NOBODY && (write || response.code >= 400)) this.#noteHandled(call.user, request, noted, out)
+    if (call.client !== NOBODY && (write || response.code >= 400)) this.#noteHandled(call, noted, out)
     const { ticket } = call
     if (call.isWanted && !(watch && response.code === 200)) {
       const { schema, priority } = ticket ?? {}
@@ -218,12 +220,13 @@ export class Calls implements TimerTarget {
     return false
   }
 
-  #noteHandled(user: string, request: ApiRequest, response: ApiResponse, out: Out): void {
+  #noteHandled({ user, controller, request }: ApiCall | RunningCall, response: ApiResponse, out: Out): void {
     const { verb, resource, namespace } = request
     note(out, {
       type: 'api-request',
       server: this.context.options.name,
       user,
+      controller,
       verb,
       resource,
       subresource: 'subresource' in request ? request.subresource : undefined,

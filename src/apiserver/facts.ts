@@ -7,6 +7,8 @@ export interface ApiRequestHandled {
   readonly type: 'api-request'
   readonly server: string
   readonly user: string
+  /** The controller within kube-controller-manager that sent the request, such as `replicaset`. */
+  readonly controller?: string | undefined
   readonly verb: string
   readonly resource: Resource
   readonly subresource: Subresource | undefined

@@ -30,6 +30,8 @@ export type WatchRequest = Extract<ApiRequest, { readonly verb: 'watch' }>
 
 /** Receives the response to a call. `tag` is the number that was given to `call`. */
 export interface ReplyReceiver {
+  /** The controller that makes the call, if several share the client. */
+  readonly controller?: string | undefined
   onReply(tag: number, response: ApiResponse, out: Out): void
 }
 
@@ -213,7 +215,8 @@ export class ApiClient implements TimerTarget {
       this.#expiryArmed = true
       out.after(CALL_TIMEOUT_MICROS, this, EXPIRE)
     }
-    const message: ApiCall = { type: 'api-call', id: pending.id, user: this.user, request: pending.request }
+    const { id, request, receiver } = pending
+    const message: ApiCall = { type: 'api-call', id, user: this.user, request, controller: receiver?.controller }
     out.stream(this.server, message)
   }
 

@@ -17,6 +17,7 @@ export type ScriptDone<T> = (result: T | ScriptError, out: Out) => void
 
 /** One running script. */
 export class Task<T = unknown> implements ReplyReceiver, TimerTarget {
+  readonly controller: string | undefined
   readonly #client: ApiClient
   #script: Script<T> | undefined
   #done: ScriptDone<T> | undefined
@@ -28,7 +29,14 @@ export class Task<T = unknown> implements ReplyReceiver, TimerTarget {
   /** The first request, during that work. */
   #first: Op | undefined
 
-  constructor(client: ApiClient, script: Script<T>, done: ScriptDone<T> | undefined, workMicros: Micros = 0) {
+  constructor(
+    client: ApiClient,
+    script: Script<T>,
+    done: ScriptDone<T> | undefined,
+    workMicros: Micros = 0,
+    controller?: string,
+  ) {
+    this.controller = controller
     this.#client = client
     this.#script = script
     this.#done = done
@@ -128,10 +136,12 @@ export class ScriptRunner {
   /** Only where processing takes time. */
   readonly #workDraws: Rand | undefined
   readonly #address: number
+  readonly #controller: string | undefined
   #scripts = 0
 
-  /** `timed`: a script works for a while before it sends its first request. */
-  constructor(client: ApiClient, processing: Processing = 'instant') {
+  /** `timed`: a script works for a while before it sends its first request. `controller` signs the requests. */
+  constructor(client: ApiClient, processing: Processing = 'instant', controller?: string) {
+    this.#controller = controller
     this.#client = client
     this.#workDraws = processing === 'timed' ? client.streams.get('client/sync-work') : undefined
     this.#address = addressOf(client.name)
@@ -141,7 +151,7 @@ export class ScriptRunner {
   spawn<T>(script: Script<T>, done: ScriptDone<T> | undefined, out: Out): Task<T> {
     const work =
       this.#workDraws === undefined ? 0 : SYNC_MICROS.at(this.#workDraws, out.now, this.#address, ++this.#scripts)
-    const task = new Task(this.#client, script, done, work)
+    const task = new Task(this.#client, script, done, work, this.#controller)
     task.advance(undefined, out)
     return task
   }

@@ -121,7 +121,7 @@ export class ControllerContext {
     let runner = this.#runners.get(controller)
     if (runner === undefined) {
       const { qps, burst, processing } = this.options
-      runner = new ThrottledRunner(this.#client, qps, burst, this.#moment, processing)
+      runner = new ThrottledRunner(this.#client, qps, burst, this.#moment, processing, controller)
       this.#runners.set(controller, runner)
     }
     return runner

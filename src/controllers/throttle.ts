@@ -53,8 +53,15 @@ export class ThrottledRunner extends ScriptRunner {
   readonly #moment: Moment
 
   /** `qps` 0: no limit. */
-  constructor(client: ApiClient, qps: number, burst: number, moment: Moment, processing?: Processing) {
-    super(client, processing)
+  constructor(
+    client: ApiClient,
+    qps: number,
+    burst: number,
+    moment: Moment,
+    processing?: Processing,
+    controller?: string,
+  ) {
+    super(client, processing, controller)
     this.#permits = qps === 0 ? undefined : new Permits(qps, burst)
     this.#moment = moment
   }

@@ -140,6 +140,8 @@ export interface ApiCall extends Message {
   readonly type: 'api-call'
   readonly id: number
   readonly user: string
+  /** The controller within kube-controller-manager, as in a User-Agent header. Only reports read it. */
+  readonly controller?: string | undefined
   readonly request: ApiRequest
 }
 /** Client to server: the caller is no longer interested (a watch stopped, a call timed out). */
