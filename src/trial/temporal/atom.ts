@@ -4,7 +4,8 @@
  */
 import type { Cluster } from '../../cluster/index.ts'
 import type { Fact, Micros } from '../../kernel/index.ts'
-import type { KubeObject, Resource } from '../../objects/index.ts'
+import type { KubeObject } from '../../objects/index.ts'
+import type { Kind } from './kinds.ts'
 import type { View } from './view.ts'
 
 export interface Atom {
@@ -18,8 +19,8 @@ export interface Atom {
 export type AtomSource =
   | {
       readonly on: 'object'
-      readonly reads: readonly Resource[]
-      readonly test: (object: KubeObject, view: View<Resource>) => unknown
+      readonly reads: readonly Kind[]
+      readonly test: (object: KubeObject, view: View<Kind>) => unknown
     }
   | { readonly on: 'action'; readonly test: (before: KubeObject, after: KubeObject) => unknown }
   | { readonly on: 'opening'; readonly test: (opening: Fact) => unknown }
@@ -33,16 +34,16 @@ export type AtomSource =
     }
   | {
       readonly on: 'state'
-      readonly reads: readonly Resource[]
-      readonly test: (view: View<Resource>) => unknown
+      readonly reads: readonly Kind[]
+      readonly test: (view: View<Kind>) => unknown
       /** For an atom about all objects of a kind: finds the object that decides it, and the test that decided. For reports. */
-      readonly decider?: (view: View<Resource>) => Decider | undefined
+      readonly decider?: (view: View<Kind>) => Decider | undefined
     }
   | { readonly on: 'asked'; readonly test: (cluster: Cluster) => unknown }
 
 /** The object that decides a `some` or `every`. */
 export interface Decider {
-  readonly kind: Resource
+  readonly kind: Kind
   readonly object: KubeObject
   readonly test: (object: never) => unknown
 }

@@ -1,10 +1,11 @@
 /** What a property may claim: a formula about the cluster, about each object of a kind, or about each thing that facts name. */
 
 import type { Fact, FactOf, FactType } from '../../kernel/index.ts'
-import { type KubeObject, RESOURCES, type Resource, type ResourceTypes } from '../../objects/index.ts'
+import type { KubeObject } from '../../objects/index.ts'
+import { assertFact } from './facts/index.ts'
 import { eventually, type Formula } from './formula.ts'
+import { assertKind, type Kind, type KindTypes, nameOfKind } from './kinds.ts'
 import { type FactSubject, factSubject, objectSubject, type Subject } from './subject.ts'
-import { assertKind } from './well-formed.ts'
 
 export type Claim = Formula | Quantified | Hope | Reach
 
@@ -12,7 +13,7 @@ export type Claim = Formula | Quantified | Hope | Reach
 export type Quantified =
   | {
       readonly op: 'for-each-object'
-      readonly kind: Resource
+      readonly kind: Kind
       readonly formula: Formula
       readonly where: ((object: KubeObject) => unknown) | undefined
       /** What happens to pending obligations when the object is removed: they are dropped, or judged as at the end of a trial. */
@@ -35,15 +36,15 @@ export interface Reach {
   readonly of: Formula | Quantified
 }
 
-export interface ForEachOptions<R extends Resource> {
+export interface ForEachOptions<R extends Kind> {
   /** Restricts the claim to these objects. Called once, with the object as it was created. */
-  readonly where?: (object: ResourceTypes[R]) => boolean
+  readonly where?: (object: KindTypes[R]) => boolean
   /** Default `releases`: obligations of an object are dropped when it is removed. */
   readonly removal?: 'releases' | 'judges'
 }
 
 /** The formula holds of each object of the kind, whenever it is created. */
-export function forEach<R extends Resource>(
+export function forEach<R extends Kind>(
   kind: R,
   formula: (object: Subject<R>) => Formula,
   { where, removal = 'releases' }: ForEachOptions<R> = {},
@@ -62,6 +63,7 @@ export function forEachFact<T extends FactType>(
   keyOf: (fact: FactOf<T>) => string | undefined,
   formula: (subject: FactSubject<T>) => Formula,
 ): Quantified {
+  assertFact(type, 'forEachFact')
   return {
     op: 'for-each-fact',
     type,
@@ -88,5 +90,5 @@ export function isFormula(claim: Claim): claim is Formula {
 
 /** What a quantifier ranges over, in words. */
 export function rangeOf(claim: Quantified): string {
-  return claim.op === 'for-each-object' ? RESOURCES[claim.kind].kind : claim.type
+  return claim.op === 'for-each-object' ? nameOfKind(claim.kind) : claim.type
 }

@@ -1,14 +1,15 @@
 /** Atoms about the cluster as a whole: what is stored, what happened, which phase the trial is in. */
 import type { Cluster } from '../../cluster/index.ts'
 import type { FactOf, FactType } from '../../kernel/index.ts'
-import { RESOURCES, type Resource, type ResourceTypes } from '../../objects/index.ts'
 import { type Atom, callersPlace } from './atom.ts'
+import { assertFact } from './facts/index.ts'
 import type { Formula } from './formula.ts'
+import { assertKind, type Kind, type KindTypes, nameOfKind } from './kinds.ts'
 import type { View } from './view.ts'
-import { assertKind, assertPredicate } from './well-formed.ts'
+import { assertPredicate } from './well-formed.ts'
 
 /** A state of the cluster. `reads` names the kinds that it looks at; it is evaluated again when one of their objects changes. */
-export function state<const K extends Resource>(
+export function state<const K extends Kind>(
   name: string,
   reads: readonly K[],
   test: (view: View<K>) => boolean,
@@ -18,26 +19,26 @@ export function state<const K extends Resource>(
   return atom({
     name,
     place: callersPlace(),
-    source: { on: 'state', reads, test: test as (view: View<Resource>) => unknown },
+    source: { on: 'state', reads, test: test as (view: View<Kind>) => unknown },
   })
 }
 
 /** True if `test` holds for at least one object of the kind. */
-export function some<K extends Resource>(kind: K, name: string, test: (object: ResourceTypes[K]) => boolean): Formula {
+export function some<K extends Kind>(kind: K, name: string, test: (object: KindTypes[K]) => boolean): Formula {
   return quantified('some', kind, name, test, false)
 }
 
 /** True if `test` holds for every object of the kind, also when there is none. */
-export function every<K extends Resource>(kind: K, name: string, test: (object: ResourceTypes[K]) => boolean): Formula {
+export function every<K extends Kind>(kind: K, name: string, test: (object: KindTypes[K]) => boolean): Formula {
   return quantified('every', kind, name, test, true)
 }
 
 /** Tests the objects in turn until one result differs from `usual`. If none does, the result is `usual`. */
-function quantified<K extends Resource>(
+function quantified<K extends Kind>(
   word: 'some' | 'every',
   kind: K,
   name: string,
-  test: (object: ResourceTypes[K]) => boolean,
+  test: (object: KindTypes[K]) => boolean,
   usual: boolean,
 ): Formula {
   assertKind(kind, word)
@@ -46,19 +47,19 @@ function quantified<K extends Resource>(
     on: 'state',
     reads: [kind],
     test: (view) => {
-      for (const object of view.list(kind) as Iterable<ResourceTypes[K]>) {
+      for (const object of view.list(kind) as Iterable<KindTypes[K]>) {
         const answer: unknown = test(object)
         if (answer !== usual) return answer
       }
       return usual
     },
     decider: (view) => {
-      for (const object of view.list(kind) as Iterable<ResourceTypes[K]>)
+      for (const object of view.list(kind) as Iterable<KindTypes[K]>)
         if (test(object) !== usual) return { kind, object, test }
       return undefined
     },
   }
-  return atom({ name: `${word} ${RESOURCES[kind].kind} ${name}`, place: callersPlace(), source })
+  return atom({ name: `${word} ${nameOfKind(kind)} ${name}`, place: callersPlace(), source })
 }
 
 /** A fact of this type is noted just now (and `test` holds of it): true at that one observation. `name` is for reports. */
@@ -67,6 +68,7 @@ export function happens<T extends FactType>(
   test?: (fact: FactOf<T>) => boolean,
   name: string = type,
 ): Formula {
+  assertFact(type, 'happens')
   const source = {
     on: 'fact',
     type,

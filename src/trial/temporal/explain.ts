@@ -38,7 +38,10 @@ export function explain(residual: Residual | Node, moment: Moment): Explanation 
       const { node } = residual
       const late = moment.on !== 'observation' || residual.deadline < moment.observation.at
       if (late) return notCome(node, residual.since, residual.deadline, moment.on === 'end')
-      return ofWaiting(node, moment.observation)
+      const broken = ofWaiting(node, moment.observation)
+      // The left side of the implication held when this obligation began, not necessarily now.
+      const isOwn = node.because !== undefined && broken.because === node.because
+      return isOwn ? { ...broken, sinceMicros: residual.since } : broken
     }
     case 'pending-next':
       return ofNode(residual.node.of, observationOf(moment), residual.node.source, residual.node.because)

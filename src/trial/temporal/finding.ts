@@ -1,22 +1,28 @@
 /** What a property reports when it fails: the sentence, the fields before and after, and everything in full for `--json`. */
+import type { Change } from '../../cluster/index.ts'
 import type { Fact, Micros } from '../../kernel/index.ts'
-import { type KubeObject, keyOf, RESOURCES } from '../../objects/index.ts'
-import type { Atom } from './atom.ts'
+import type { KubeObject } from '../../objects/index.ts'
 import { rangeOf } from './claim.ts'
 import type { Compiled } from './compile.ts'
+import { type DecidingObject, decidersOf, pathsByKind, printDeciders } from './deciders.ts'
 import { type Explanation, explain, type Moment } from './explain.ts'
+import { type FieldSeen, printValue } from './fields.ts'
 import type { Formula } from './formula.ts'
 import type { Claimant, Instance } from './instance.ts'
+import { type Kind, nameOfKind } from './kinds.ts'
 import { atomsOf } from './normal-form.ts'
 import { inner, printFormula, printTime } from './print.ts'
-import { fieldsRead, valueAt } from './reads.ts'
 import type { Residual } from './residual.ts'
-import { declaredView } from './view.ts'
+import { type SecondLook, secondLook } from './second-look.ts'
 
-export interface FieldSeen {
-  readonly path: string
-  readonly before: unknown
-  readonly after: unknown
+/** The write that made a formula false. */
+export interface FlippingWrite {
+  readonly kind: Kind
+  readonly key: string
+  readonly revision: number
+  readonly change: 'created' | 'updated' | 'deleted'
+  /** The predicates whose value it changed, with the new value. */
+  readonly flipped: SecondLook['flipped']
 }
 
 /** Passed to the property's `says` function, and printed whole with `--json`. */
@@ -34,7 +40,16 @@ export interface Finding {
   readonly untilMicros: Micros | undefined
   /** The object's key, or the name in facts. */
   readonly key: string
+  /** The fields that decided, in one list and by object. */
   readonly fields: readonly FieldSeen[]
+  readonly objects: readonly DecidingObject[]
+  /** The paths that the predicates read, for each kind that the claim follows. */
+  readonly reads: Readonly<Record<string, readonly string[]>>
+  /** The kind of a `forEach`, and the types of facts that the claim follows. */
+  readonly kind: Kind | undefined
+  readonly factTypes: readonly string[]
+  /** Undefined if a deadline, a fact or the end of the trial decided. */
+  readonly write: FlippingWrite | undefined
   /** The object's version before the present one, and the present one or the last. */
   readonly before: KubeObject | undefined
   readonly after: KubeObject | undefined
@@ -42,17 +57,27 @@ export interface Finding {
   readonly fact: Fact | undefined
 }
 
-const FIELDS_SHOWN = 3
-const VALUE_LENGTH = 40
+/** The finding in the details of a violation, if a formula reported it. */
+export function findingIn(details: unknown): Finding | undefined {
+  const isFinding = typeof details === 'object' && details !== null && 'formula' in details && 'objects' in details
+  return isFinding ? (details as Finding) : undefined
+}
 
 export function findingOf(
-  claimant: Claimant & { readonly fact: Fact | undefined },
+  claimant: Claimant & { readonly fact: Fact | undefined; readonly change: Change | undefined },
   instance: Instance,
   left: Residual | undefined,
   moment: Moment,
 ): { readonly finding: Finding; readonly sentence: string } {
   const { compiled } = claimant
   const explanation = explain(left ?? compiled.root, moment)
+  const change = explanation.how === 'broken' ? claimant.change : undefined
+  const look = secondLook(explanation.atoms, claimant, instance, change)
+  // A write may only be the moment at which something else is noticed, such as the end of a disturbance.
+  const isCause =
+    look.flipped.length > 0 || instance.isFirst || explanation.atoms.some(({ source }) => source.on === 'asked')
+  const cause = isCause ? change : undefined
+  const objects = decidersOf(look, claimant, instance, cause)
   const finding: Finding = {
     formula: compiled.text,
     failed: printFormula(explanation.failed),
@@ -63,7 +88,14 @@ export function findingOf(
     because: explanation.because === undefined ? undefined : printFormula(explanation.because),
     untilMicros: explanation.untilMicros,
     key: instance.key,
-    fields: explanation.atoms.flatMap((atom) => fieldsOf(atom, claimant, instance)).filter(isFirst),
+    fields: objects.flatMap(({ kind, key, isSubject, fields }) =>
+      fields.map((field) => (isSubject ? field : { ...field, path: `${nameOfKind(kind)} ${key} ${field.path}` })),
+    ),
+    objects,
+    reads: { ...Object.fromEntries(compiled.kinds.map(({ kind }) => [kind, []])), ...pathsByKind(look) },
+    kind: compiled.over?.op === 'for-each-object' ? compiled.over.kind : undefined,
+    factTypes: compiled.factTypes,
+    write: cause && writeOf(cause, look),
     before: instance.before,
     after: instance.object,
     opening: instance.opening,
@@ -72,32 +104,9 @@ export function findingOf(
   return { finding, sentence: `${sentenceOf(finding, explanation)}${valuesOf(explanation.failed, compiled, instance)}` }
 }
 
-function isFirst(field: FieldSeen, index: number, fields: readonly FieldSeen[]): boolean {
-  return fields.findIndex(({ path }) => path === field.path) === index
-}
-
-/** The fields of the object that the atom looks at. */
-function fieldsOf({ source }: Atom, claimant: Claimant, { before, object }: Instance): FieldSeen[] {
-  if (source.on === 'state') return fieldsOfDecider(source, claimant)
-  if (object === undefined) return []
-  const seen = (path: string) => ({ path, before: valueAt(before, path), after: valueAt(object, path) })
-  if (source.on === 'object')
-    return fieldsRead((stood: never) => source.test(stood, declaredView(claimant.cluster, source.reads)), [object]).map(
-      seen,
-    )
-  if (source.on === 'action' && before !== undefined) return fieldsRead(source.test, [before, object]).map(seen)
-  return []
-}
-
-/** The fields of the object that decides a `some` or `every`. */
-function fieldsOfDecider(source: Extract<Atom['source'], { on: 'state' }>, { cluster }: Claimant): FieldSeen[] {
-  const decider = source.decider?.(declaredView(cluster, source.reads))
-  if (decider === undefined) return []
-  const { kind, object, test } = decider
-  return fieldsRead(test, [object]).map((path) => {
-    const value = valueAt(object, path)
-    return { path: `${RESOURCES[kind].kind} ${keyOf(object)} ${path}`, before: value, after: value }
-  })
+function writeOf({ resource, key, revision, previous, current }: Change, { flipped }: SecondLook): FlippingWrite {
+  const change = current === undefined ? 'deleted' : previous === undefined ? 'created' : 'updated'
+  return { kind: resource, key, revision, change, flipped }
 }
 
 /** The value of each part of a formula, if the formula alone does not show it: `; "ready" was true, "named" was false`. */
@@ -130,39 +139,40 @@ function sentenceOf(finding: Finding, explained: Explanation): string {
   if (how === 'late' && untilMicros !== undefined)
     return `${failed} was to come within ${printTime(untilMicros - sinceMicros)} ${since}, by ${at(untilMicros)}, and did not`
   if (how === 'missing') return `${failed} was to come ${since}, and had not when the trial ended at ${at(atMicros)}`
-  const and = because === undefined ? '' : `${because} and `
-  const { failed: part } = explained
-  return part.op === 'not'
-    ? `${and}${and === '' ? printFormula(part.of) : inner(part.of)} at ${at(atMicros)}, against: ${printFormula(explained.operator)}`
-    : `${and}not ${inner(part)} at ${at(atMicros)}, against: ${printFormula(explained.operator)}`
+  const { failed: part, operator } = explained
+  const when = `at ${at(atMicros)}${writtenOf(finding)}`
+  const against = `against: ${printFormula(operator)}`
+  const isLasting = because !== undefined && sinceMicros < atMicros
+  if (isLasting && because === inner(part))
+    return `${because} held from ${at(sinceMicros)} and stopped holding ${when}, ${against}`
+  const isAlone = because === undefined || isLasting
+  const came = part.op !== 'not' ? `not ${inner(part)}` : isAlone ? printFormula(part.of) : inner(part.of)
+  return `${isAlone ? '' : `${because} and `}${came} ${when}, ${isLasting ? `${since}, ` : ''}${against}`
 }
 
-/** What was seen of the object or in the fact, short, for the last lines of a story. */
-export function sawOf({ fields, before, fact, opening }: Finding): string | undefined {
-  if (fields.length > 0) {
-    const texts = fields
-      .slice(0, FIELDS_SHOWN)
-      .map(({ path, before: was, after: is }) =>
-        before === undefined || text(was) === text(is)
-          ? `${path} = ${text(is)}`
-          : `${path}: ${text(was)} -> ${text(is)}`,
-      )
-    const more = fields.length > FIELDS_SHOWN ? `, and ${fields.length - FIELDS_SHOWN} more fields` : ''
-    return texts.join(', ') + more
-  }
+const WRITTEN = { created: 'was created', updated: 'changed', deleted: 'was removed' } as const
+
+/** Names the object whose write decided, unless it is the subject. */
+function writtenOf({ write, kind, key }: Finding): string {
+  if (write === undefined || (write.kind === kind && write.key === key)) return ''
+  return `, when ${nameOfKind(write.kind)} ${write.key} ${WRITTEN[write.change]}`
+}
+
+/** The fields that decided or those of the fact, short, for the last lines of a story. */
+export function sawOf({ objects, fact, opening }: Finding): string | undefined {
+  const fields = printDeciders(objects)
+  if (fields !== undefined) return fields
   if (fact === undefined) return undefined
   const changed = Object.entries(fact).flatMap(([name, value]) => {
     const was = opening === undefined || opening.type !== fact.type ? undefined : Reflect.get(opening, name)
     if (name === 'type' || typeof value === 'object') return []
-    return [was === undefined || was === value ? `${name} = ${text(value)}` : `${name}: ${text(was)} -> ${text(value)}`]
+    return [
+      was === undefined || was === value
+        ? `${name} = ${printValue(value)}`
+        : `${name}: ${printValue(was)} -> ${printValue(value)}`,
+    ]
   })
   return changed.length === 0 ? undefined : `${fact.type}: ${changed.join(', ')}`
-}
-
-function text(value: unknown): string {
-  if (value === undefined) return 'nothing'
-  const whole = typeof value === 'string' ? value : JSON.stringify(value)
-  return whole.length > VALUE_LENGTH ? `${whole.slice(0, VALUE_LENGTH)}…` : whole
 }
 
 /** A moment of a trial, as stories print it: 0:44.262. */

@@ -10,7 +10,9 @@ export {
   sometimes,
 } from './claim.ts'
 export { asked, disturbed, every, happens, quiet, some, state } from './cluster-atoms.ts'
-export type { FieldSeen, Finding } from './finding.ts'
+export { FACT_GROUPS } from './facts/index.ts'
+export { type FieldSeen, fieldSeen, isChanged, printField, valueAt } from './fields.ts'
+export { type Finding, findingIn } from './finding.ts'
 export {
   always,
   and,
@@ -29,6 +31,7 @@ export {
   until,
   within,
 } from './formula.ts'
+export { type CustomObject, type Kind, type KindTypes, nameOfKind, READABLE_KINDS } from './kinds.ts'
 export { PropertyError } from './predicate.ts'
 export { printFormula } from './print.ts'
 export { type PropertyOptions, property } from './property.ts'

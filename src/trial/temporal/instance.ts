@@ -4,10 +4,11 @@
  */
 import type { Cluster } from '../../cluster/index.ts'
 import type { AlarmTarget, Fact, Micros } from '../../kernel/index.ts'
-import type { KubeObject, Resource } from '../../objects/index.ts'
+import type { KubeObject } from '../../objects/index.ts'
 import type { Atom, AtomSource, Duration, Observation } from './atom.ts'
 import type { Compiled } from './compile.ts'
 import type { Moment } from './explain.ts'
+import type { Kind } from './kinds.ts'
 import { type Blame, thrown, timeOf, truthOf } from './predicate.ts'
 import { begin, end, pass, step } from './progress.ts'
 import { FALSE, nextDeadline, type Residual, TRUE } from './residual.ts'
@@ -24,7 +25,7 @@ export interface Claimant {
   readonly isQuiet: boolean
   /** Indices of triggers that have not been met. */
   readonly unmet: readonly number[]
-  viewOf(reads: readonly Resource[]): View<Resource>
+  viewOf(reads: readonly Kind[]): View<Kind>
   shared(atom: Atom, slot: number, source: Extract<AtomSource, { on: 'state' }>): boolean
   happens(atom: Atom, source: Extract<AtomSource, { on: 'fact' }>, instance: Instance): unknown
   blame(instance: Instance): Blame

@@ -195,7 +195,7 @@ test('an implication that breaks says what held and what did not', () => {
   told.put('pods', 'a', { status: { ...ready(true).status, phase: 'Failed' } })
   expect(told.violations[0]).toMatchObject({
     message: 'Pod default/a: "over" and "ready" at 0:02.000, against: always ("over" implies (not "ready"))',
-    saw: 'status.conditions[0].type = Ready, status.conditions[0].status = True, status.phase: nothing -> Failed',
+    saw: 'status.phase: nothing -> Failed, status.conditions[Ready].status = True',
   })
 })
 
@@ -248,7 +248,8 @@ test('a claim about all objects names the one that broke it, with the fields tha
   const told = stage(always(every('pods', 'small', ({ metadata }) => metadata.name.length < 4)))
   told.put('pods', 'a').put('pods', 'b').put('pods', 'large')
   expect(told.violations[0]).toMatchObject({
-    message: 'cluster: not "every Pod small" at 0:00.000, against: always "every Pod small"',
+    message:
+      'cluster: not "every Pod small" at 0:00.000, when Pod default/large was created, against: always "every Pod small"',
     saw: 'Pod default/large metadata.name = large',
   })
 })

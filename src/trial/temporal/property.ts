@@ -130,7 +130,10 @@ class TemporalMonitor implements Monitor, WatchListener {
     const saw = sawOf(finding)
     this.#report.fail({
       subject,
-      about: [finding.opening, finding.fact].flatMap((fact) => (fact === undefined ? [] : namesIn(fact))),
+      about: [
+        ...[finding.opening, finding.fact].flatMap((fact) => (fact === undefined ? [] : namesIn(fact))),
+        ...(finding.write === undefined || finding.write.key === finding.key ? [] : [finding.write.key]),
+      ],
       message: says === undefined ? `${subject}: ${sentence}` : this.#said(says, finding),
       shape: shape ?? `${finding.how}-${slug(finding.failed)}`,
       ...(saw === undefined ? {} : { saw }),

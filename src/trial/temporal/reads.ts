@@ -1,31 +1,70 @@
 /**
- * Finds the fields that a predicate looked at: calls it once more, with proxies that record what it reads. Only after a failure,
- * for the report, so it costs nothing while a trial runs.
+ * Finds the objects and fields that a predicate looked at: calls it once more, with proxies that record what it reads. Only after
+ * a failure, for the report, so it costs nothing while a trial runs.
  */
+import { type KubeObject, keyOf } from '../../objects/index.ts'
+import { itemName, pathTo, withoutOuter } from './fields.ts'
+import type { Kind } from './kinds.ts'
+import type { View } from './view.ts'
 
-/** Calls `test` and gives back the paths of the values that it read, in order, such as `status.phase`. Never throws. */
-export function fieldsRead(test: (...objects: never[]) => unknown, objects: readonly unknown[]): readonly string[] {
-  const paths = new Set<string>()
-  try {
-    test(...(objects.map((object) => recorded(object, '', paths)) as never[]))
-  } catch {
-    // The fields that were read until then are worth reporting all the same.
-  }
-  return [...paths]
+export interface ObjectRead {
+  readonly kind: Kind
+  readonly key: string
+  /** True if the predicate met the object only in a list, and did not ask for it by name. */
+  isListed: boolean
+  /** In the order of their last reading. */
+  readonly paths: Set<string>
 }
 
-function recorded(value: unknown, path: string, paths: Set<string>): unknown {
+export class Reads {
+  readonly #objects = new Map<string, ObjectRead>()
+
+  /** The objects that were read, in order, each with the innermost fields only. */
+  get objects(): readonly ObjectRead[] {
+    return [...this.#objects.values()].map((read) => ({ ...read, paths: new Set(withoutOuter([...read.paths])) }))
+  }
+
+  /** A stand-in for the object that records what is read of it. */
+  of(kind: Kind, object: KubeObject, isListed = false): never {
+    const key = keyOf(object)
+    const read = this.#objects.get(`${kind} ${key}`) ?? { kind, key, isListed, paths: new Set<string>() }
+    read.isListed &&= isListed
+    this.#objects.set(`${kind} ${key}`, read)
+    return recorded(object, '', read.paths) as never
+  }
+
+  /** A view whose objects record what is read of them. */
+  through(view: View<Kind>): View<Kind> {
+    return {
+      now: view.now,
+      get: (kind, key) => {
+        const object = view.get(kind, key)
+        return object === undefined ? undefined : this.of(kind, object)
+      },
+      list: (kind) => [...view.list(kind)].map((object) => this.of(kind, object, true)).values(),
+    }
+  }
+}
+
+/** `naming`: for an item of a list, the field that identifies it, and the path of that field in all items. */
+function recorded(value: unknown, path: string, paths: Set<string>, naming?: readonly [string, string]): unknown {
   if (typeof value !== 'object' || value === null) return value
+  const note = (inner: string) => {
+    paths.delete(inner)
+    paths.add(inner)
+  }
   // The proxy gets a fresh target: with a frozen one it would have to return the target's own values.
   return new Proxy(Array.isArray(value) ? [] : {}, {
     get(_target, name) {
       const field: unknown = Reflect.get(value, name)
       if (typeof name === 'symbol' || typeof field === 'function' || (Array.isArray(value) && name === 'length'))
         return field
-      const inner = path === '' ? name : /^\d+$/.test(name) ? `${path}[${name}]` : `${path}.${name}`
-      // Only the innermost field counts as read, not the objects around it.
-      paths.delete(path)
-      paths.add(inner)
+      const item = Array.isArray(value) ? itemName(value, field) : undefined
+      // A search through a list reads the name of every item. That is one reading of the list, not one of each item.
+      if (item !== undefined)
+        return recorded(field, `${path}[${item.name}]`, paths, [item.field, `${path}[*].${item.field}`])
+      const inner = name === naming?.[0] ? naming[1] : pathTo(path, name)
+      note(inner)
       return recorded(field, inner, paths)
     },
     has: (_target, name) => Reflect.has(value, name),
@@ -38,15 +77,4 @@ function recorded(value: unknown, path: string, paths: Set<string>): unknown {
     },
     set: () => false,
   })
-}
-
-/** The value at a path as `fieldsRead` writes it; undefined when there is none. */
-export function valueAt(object: unknown, path: string): unknown {
-  let value = object
-  for (const name of path.split(/\.|\[(\d+)\]/)) {
-    if (name === undefined || name === '') continue
-    if (typeof value !== 'object' || value === null) return undefined
-    value = Reflect.get(value, name)
-  }
-  return value
 }

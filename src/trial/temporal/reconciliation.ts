@@ -4,36 +4,38 @@
  * it stops changing.
  */
 import { MINUTE, type Micros } from '../../kernel/index.ts'
-import { RESOURCES, type Resource, type ResourceTypes } from '../../objects/index.ts'
+import { type Resource, wordsOf } from '../../objects/index.ts'
 import type { PropertyDefinition } from '../scenario/registry.ts'
 import { forEach } from './claim.ts'
 import { quiet } from './cluster-atoms.ts'
 import { always, leadsTo, within } from './formula.ts'
+import { assertKind, type Kind, type KindTypes, nameOfKind } from './kinds.ts'
 import { type PropertyOptions, property } from './property.ts'
 import type { View } from './view.ts'
 
-export interface ReconciliationOptions<R extends Resource, K extends Resource>
+export interface ReconciliationOptions<R extends Kind, K extends Kind>
   extends Partial<Pick<PropertyOptions, 'id' | 'claim' | 'except' | 'source' | 'catches' | 'onlyByName'>> {
   /** Desired equals actual. Default: `isReconciled`, for kinds whose status says so. */
-  readonly reconciled?: (object: ResourceTypes[R], view: View<K>) => boolean
+  readonly reconciled?: (object: KindTypes[R], view: View<K>) => boolean
   /** Other kinds that `reconciled` reads. */
   readonly reads?: readonly K[]
   /** Restricts the claim to these objects. Called when they are created. */
-  readonly where?: (object: ResourceTypes[R]) => boolean
+  readonly where?: (object: KindTypes[R]) => boolean
   /** From the beginning of the quiet phase (or the object's creation, if later) on. Default: 5 minutes. */
   readonly withinMicros?: Micros
 }
 
 /** A property: after all faults have healed, every object of the kind is reconciled within the bound and stays reconciled. */
-export function eventuallyStable<R extends Resource, const K extends Resource = never>(
+export function eventuallyStable<R extends Kind, const K extends Kind = never>(
   kind: R,
   options: ReconciliationOptions<R, K> = {},
 ): PropertyDefinition {
   const { reconciled, reads = [], where, withinMicros = 5 * MINUTE, ...rest } = options
-  const name = RESOURCES[kind].kind
-  const isDone = reconciled ?? ((object: ResourceTypes[R]) => isReconciled(object))
+  assertKind(kind, 'eventuallyStable')
+  const name = nameOfKind(kind)
+  const isDone = reconciled ?? ((object: KindTypes[R]) => isReconciled(object))
   return property({
-    id: `${RESOURCES[kind].singular}-eventually-stable`,
+    id: `${wordsOf(kind as Resource).singular}-eventually-stable`,
     claim: `after all faults have healed, every ${name} reaches its desired state and keeps it`,
     source: 'Anvil (OSDI 2024), eventually stable reconciliation',
     ...rest,

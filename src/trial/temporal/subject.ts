@@ -1,26 +1,28 @@
 /** Atoms about one object, or one thing that facts name, for the formula inside `forEach` or `forEachFact`. */
 import type { Fact, FactOf, FactType } from '../../kernel/index.ts'
-import type { KubeObject, Resource, ResourceTypes } from '../../objects/index.ts'
+import type { KubeObject } from '../../objects/index.ts'
 import { type Atom, type AtomSource, callersPlace, type Duration } from './atom.ts'
+import { assertFact } from './facts/index.ts'
 import type { Formula } from './formula.ts'
+import { assertKind, type Kind, type KindTypes } from './kinds.ts'
 import type { View } from './view.ts'
-import { assertKind, assertPredicate } from './well-formed.ts'
+import { assertPredicate } from './well-formed.ts'
 
 /**
  * An object of a kind, from its creation to its removal. A placeholder for each of them: none exists yet when the formula is
  * written.
  */
-export interface Subject<R extends Resource> {
+export interface Subject<R extends Kind> {
   /** A state of the object. At its removal it is that of its last version. */
-  is(name: string, test: (object: ResourceTypes[R]) => boolean): Formula
+  is(name: string, test: (object: KindTypes[R]) => boolean): Formula
   /** A state that also reads other kinds. When one of their objects changes, it is evaluated again for every subject. */
-  is<const K extends Resource>(
+  is<const K extends Kind>(
     name: string,
     reads: readonly K[],
-    test: (object: ResourceTypes[R], view: View<K>) => boolean,
+    test: (object: KindTypes[R], view: View<K>) => boolean,
   ): Formula
   /** An action: true at the observation of a change from one stored version to the next that is such a step. */
-  does(name: string, test: (before: ResourceTypes[R], after: ResourceTypes[R]) => boolean): Formula
+  does(name: string, test: (before: KindTypes[R], after: KindTypes[R]) => boolean): Formula
   /**
    * A fact about the object is noted just now. `about` gives the uid or the key (namespace/name) of the fact's object;
    * `name` is for reports.
@@ -28,7 +30,7 @@ export interface Subject<R extends Resource> {
   has<T extends FactType>(
     type: T,
     about: (fact: FactOf<T>) => string | undefined,
-    test?: (fact: FactOf<T>, object: ResourceTypes[R]) => boolean,
+    test?: (fact: FactOf<T>, object: KindTypes[R]) => boolean,
     name?: string,
   ): Formula
   /** Its first observation. */
@@ -36,7 +38,7 @@ export interface Subject<R extends Resource> {
   /** Its last observation: it is removed from the store. */
   readonly gone: Formula
   /** A time bound that is read from the object when it starts to count. */
-  micros(name: string, test: (object: ResourceTypes[R]) => number): Duration
+  micros(name: string, test: (object: KindTypes[R]) => number): Duration
 }
 
 /** A thing that several facts name, such as a term, a container or a request. It begins with the first fact of that name. */
@@ -54,13 +56,13 @@ export interface FactSubject<O extends FactType> {
   readonly created: Formula
 }
 
-export function objectSubject<R extends Resource>(): Subject<R> {
+export function objectSubject<R extends Kind>(): Subject<R> {
   type Test = (...objects: never[]) => boolean
-  const is = (name: string, second: readonly Resource[] | Test, third?: Test): Formula => {
+  const is = (name: string, second: readonly Kind[] | Test, third?: Test): Formula => {
     const [reads, test] = typeof second === 'function' ? [[], second] : [second, third]
     assertPredicate('is', name, test)
     for (const kind of reads) assertKind(kind, 'is')
-    return atom(name, { on: 'object', reads, test: test as (object: KubeObject, view: View<Resource>) => unknown })
+    return atom(name, { on: 'object', reads, test: test as (object: KubeObject, view: View<Kind>) => unknown })
   }
   return {
     is,
@@ -92,6 +94,7 @@ function factAtom(
   test?: (fact: never, subject: never) => boolean,
   name: string = type,
 ): Formula {
+  assertFact(type, 'has')
   return atom(name, {
     on: 'fact',
     type,

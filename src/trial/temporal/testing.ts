@@ -2,12 +2,12 @@
 import { Calm } from '../../cluster/calm.ts'
 import { type Cluster, Truth } from '../../cluster/index.ts'
 import { type Fact, Kernel, type Micros } from '../../kernel/index.ts'
-import { deepFreeze, type KubeObject, type Resource } from '../../objects/index.ts'
+import { deepFreeze, type KubeObject, type Resource, servedKinds } from '../../objects/index.ts'
 import type { Monitor, PropertyDefinition, Violation } from '../scenario/registry.ts'
 
 export class Stage {
   readonly kernel = new Kernel({ seed: 1 })
-  readonly truth = new Truth(this.kernel)
+  readonly truth = new Truth(this.kernel, undefined, servedKinds(['events', 'jobs', 'customresourcedefinitions']))
   readonly calm = new Calm(this.kernel)
   readonly violations: (Violation & { readonly at: Micros })[] = []
   readonly met: string[] = []

@@ -1,5 +1,6 @@
 /** The triggers of a property come from its formulas, and a campaign reports those that never came up. */
 import { expect, test } from 'vitest'
+import type { Fact, FactOf } from '../../kernel/index.ts'
 import { Campaign, omissionsOf } from '../campaign/campaign.ts'
 import { executeScenario } from '../run/execute.ts'
 import type { Registry } from '../scenario/registry.ts'
@@ -7,6 +8,7 @@ import { fakeClusters, fakeRegistry, fakeScenario } from '../testing.ts'
 import {
   always,
   asked,
+  type Formula,
   forEach,
   happens,
   implies,
@@ -42,9 +44,13 @@ test('the left sides of implications and the ranges of quantifiers', () => {
   ])
 })
 
-/** The facts of the fake cluster are its ticks; their type is no fact of a real one. */
-const tick = (numbers: readonly number[], name = 'tick') =>
-  happens('tick', ({ number = 0 }) => numbers.includes(number), name)
+const numberOf = (fact: Fact) => (fact as FactOf<'tick'>).number ?? 0
+
+/** The facts of the fake cluster are its ticks. `happens` refuses them, because a real cluster has none. */
+const tick = (numbers: readonly number[], name = 'tick'): Formula => ({
+  op: 'atom',
+  atom: { name, place: '', source: { on: 'fact', type: 'tick', test: (fact) => numbers.includes(numberOf(fact)) } },
+})
 
 function campaignOf(registry: Registry, properties: readonly string[]): Campaign {
   const campaign = new Campaign(registry)

@@ -10,6 +10,7 @@ import type { Atom, AtomSource } from './atom.ts'
 import type { Compiled, FactAtom } from './compile.ts'
 import type { Moment } from './explain.ts'
 import { type Claimant, Instance } from './instance.ts'
+import { isDefined, type Kind } from './kinds.ts'
 import { type Blame, PropertyError, thrown, truthOf, untouchable } from './predicate.ts'
 import { begin } from './progress.ts'
 import { FALSE, type Residual } from './residual.ts'
@@ -34,6 +35,8 @@ export class Watch implements Claimant {
   isQuiet = false
   /** The fact of the observation that is being made. */
   fact: Fact | undefined
+  /** The write of the observation that is being made. */
+  change: Change | undefined
   readonly #listener: WatchListener
   /** Subjects by id, without those that have been decided. */
   readonly #instances = new Map<string, Instance>()
@@ -42,9 +45,11 @@ export class Watch implements Claimant {
   /** Values of the atoms that are about the whole cluster, by slot, as long as they are known. */
   #shared: (boolean | undefined)[] | undefined
   /** Views by the kinds that may be read. */
-  #views: Map<readonly Resource[], View<Resource>> | undefined
-  #blank: View<Resource> | undefined
+  #views: Map<readonly Kind[], View<Kind>> | undefined
+  #blank: View<Kind> | undefined
   #hasLooked = false
+  /** The claim has been evaluated. That counts as a look once all its custom kinds are defined. */
+  #hasBegun = false
 
   constructor(property: string, cluster: Cluster, compiled: Compiled, listener: WatchListener) {
     this.property = property
@@ -56,12 +61,23 @@ export class Watch implements Claimant {
     if (compiled.factTypes.length > 0) this.#byKey = new Map()
     for (const { kind, slots } of compiled.kinds) {
       const followed = over?.op === 'for-each-object' && over.kind === kind ? over : undefined
-      cluster.truth.onChange(kind, (change) => this.#onChange(change as Change, followed, slots))
+      cluster.truth.onChange(kind as Resource, (change) => {
+        this.change = change as Change
+        this.#onChange(change as Change, followed, slots)
+        this.change = undefined
+      })
     }
     for (const type of compiled.factTypes)
       cluster.kernel.subscribe(type as FactType, (fact) => this.#onFact(untouchable(fact)))
     if (compiled.asksForDisturbance) cluster.calm.onDisturbed(() => this.#observeAll())
-    if (over === undefined) this.#add(new Instance(this, '', '', undefined, undefined))
+    if (compiled.customKinds.length > 0)
+      cluster.truth.onChange('customresourcedefinitions', () => {
+        if (this.#hasBegun) this.#look()
+      })
+    if (over !== undefined) return
+    this.#add(new Instance(this, '', '', undefined, undefined))
+    // A claim about the cluster is checked from the start: `never(happens(…))` holds because nothing comes.
+    if (compiled.role === 'claim' && this.#instances.size > 0 && isObserved(compiled)) this.#look()
   }
 
   /** The claim has checked something, and everything that it waits for has come up. */
@@ -89,7 +105,7 @@ export class Watch implements Claimant {
 
   // --- Called by instances
 
-  viewOf(reads: readonly Resource[]): View<Resource> {
+  viewOf(reads: readonly Kind[]): View<Kind> {
     if (reads.length === 0) {
       this.#blank ??= declaredView(this.cluster, reads)
       return this.#blank
@@ -294,7 +310,14 @@ export class Watch implements Claimant {
 
   #look(): void {
     if (this.#hasLooked) return
+    this.#hasBegun = true
+    if (!this.compiled.customKinds.every((kind) => isDefined(kind, this.cluster))) return
     this.#hasLooked = true
     this.#listener.onMet(this, 0)
   }
+}
+
+/** False for a formula that nothing makes an observation for, such as one of `asked` alone: it is evaluated only once. */
+function isObserved({ kinds, factTypes, asksForQuiet, asksForDisturbance }: Compiled): boolean {
+  return kinds.length + factTypes.length > 0 || asksForQuiet || asksForDisturbance
 }

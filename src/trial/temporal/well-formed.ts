@@ -1,9 +1,8 @@
 /**
- * Checks formulas that may come from JavaScript, without a compiler's checks: anything that is no formula, kind or predicate is
+ * Checks formulas that may come from JavaScript, without a compiler's checks: anything that is no formula or predicate is
  * reported as soon as it is written down.
  */
-import { RESOURCES, type Resource } from '../../objects/index.ts'
-import { suggest, UserError } from '../scenario/user-error.ts'
+import { UserError } from '../scenario/user-error.ts'
 
 /** The parts of a formula that are formulas themselves, by the name that they have in it. */
 const PARTS = ['of', 'when', 'then', 'hold', 'goal', 'formula'] as const
@@ -19,7 +18,7 @@ export function assertWellFormed(property: string, claim: unknown, within = 'for
   if (typeof claim !== 'object' || claim === null || typeof (claim as { readonly op?: unknown }).op !== 'string')
     throw new UserError({
       what: `the property "${property}": in ${within} stands ${shown(claim)} where a formula belongs`,
-      mend: 'a predicate goes into pod.is("a name", test) or state("a name", kinds, test); look for a misspelt member too',
+      mend: 'a predicate goes into pod.is("a name", test) or state("a name", kinds, test); look for a misspelt name too',
     })
   const { op, ...parts } = claim as { readonly op: string } & Readonly<Record<string, unknown>>
   for (const name of PARTS) {
@@ -27,15 +26,6 @@ export function assertWellFormed(property: string, claim: unknown, within = 'for
     const part = parts[name]
     for (const each of Array.isArray(part) ? part : [part]) assertWellFormed(property, each, WORDS.get(op) ?? op)
   }
-}
-
-/** @throws UserError unless there is such a kind of object */
-export function assertKind(kind: string, where: string): void {
-  if (Object.hasOwn(RESOURCES, kind)) return
-  throw new UserError({
-    what: `${where}: there is no kind of object ${JSON.stringify(kind) ?? 'undefined'}`,
-    mend: suggest(String(kind), Object.keys(RESOURCES) as Resource[]),
-  })
 }
 
 /** @throws UserError unless it has a name for reports, and something that can be asked */

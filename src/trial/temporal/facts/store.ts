@@ -1,0 +1,67 @@
+/** The catalogue of facts about etcd, its clients and Raft. */
+import type { FactGroups } from './entry.ts'
+
+export const STORE_FACTS = {
+  etcd: {
+    'etcd-applied': ['a member applies a write transaction', 'member', 'revision', 'events', 'endedLease'],
+    'etcd-apply-batch': [
+      'a member applies a range of log entries',
+      'member',
+      'from',
+      'to',
+      'entries',
+      'revision',
+      'storeHash',
+    ],
+    'etcd-compacted': ['a member compacts its history', 'member', 'revision'],
+    'etcd-restored': [
+      'a member restores its state from a snapshot',
+      'member',
+      'index',
+      'revision',
+      'storeHash',
+      'source',
+    ],
+    'etcd-snapshot-saved': ['a member saves a snapshot', 'member', 'index'],
+    'etcd-snapshot-sent': ['the transfer of a snapshot to another member has ended', 'member', 'to', 'delivered'],
+    'etcd-member-started': [
+      'a member starts from its disk',
+      'member',
+      'term',
+      'lastIndex',
+      'appliedIndex',
+      'repairedRecords',
+    ],
+    'etcd-member-refused': ['a member refuses to run', 'member', 'reason', 'detail'],
+    'etcd-corruption-found': ['the leader raises a corruption alarm', 'member', 'suspect', 'revision'],
+    'etcd-request-timed-out': ['a member gives up a write or a linearizable read', 'member', 'request'],
+    'etcd-watch-sent': ['a member sends events to a watch', 'member', 'client', 'watch', 'first', 'last'],
+    'etcd-called': ['a client of etcd sends a request', 'client', 'call', 'input', 'isSerializable', 'atRevision'],
+    'etcd-returned': ['a request of a client of etcd has ended', 'client', 'call', 'outcome', 'output'],
+    'etcd-lease-kept': ['a lease of a client is granted or renewed', 'client', 'lease', 'ttlSeconds', 'askedAt'],
+    'etcd-lease-given-up': ['a client revokes or abandons its lease', 'client', 'lease'],
+    'etcd-watch-begun': ['a client begins or resumes a watch', 'client', 'watch', 'startRevision'],
+    'etcd-watch-shown': [
+      'a watch of a client receives events, progress or a compaction',
+      'client',
+      'watch',
+      'events',
+      'progress',
+      'compactRevision',
+    ],
+    'etcd-last-put': [
+      'the last put of a client succeeds after all faults have healed',
+      'client',
+      'attempts',
+      'waitedMicros',
+    ],
+  },
+  raft: {
+    'raft-role': ['a member takes a role in a term, such as leader', 'member', 'id', 'term', 'role', 'leader'],
+    'raft-vote-granted': ['a member votes for a candidate', 'member', 'id', 'term', 'candidate', 'durable'],
+    'raft-log-truncated': ['a member truncates its log', 'member', 'from', 'lastIndex', 'committedIndex'],
+    'raft-snapshot-installed': ['a member installs a snapshot from the leader', 'member', 'index', 'term'],
+    'raft-membership-changed': ['a member applies a change of membership', 'member', 'id', 'index', 'membership'],
+    'raft-change-refused': ['a change of membership is refused', 'member', 'reason'],
+  },
+} as const satisfies FactGroups
