@@ -4,7 +4,7 @@
  * because it names what the violation names. Lines from the causal past of the violation come first. If there is room, lines from
  * beside it follow: no message says that a pod no longer listens.
  */
-import { type Item, Past, type Recording, type Registry, type TrialResult } from '../trial/index.ts'
+import { familyOf, type Item, Past, type Recording, type Registry, type TrialResult } from '../trial/index.ts'
 import { fewAlike, onceEach } from './chain/alike.ts'
 import { factLines } from './chain/facts.ts'
 import { interventionLines } from './chain/interventions.ts'
@@ -25,6 +25,7 @@ export function chainOf(
 ): ChainLine[] {
   const { violation, virtualMicros } = failing.result
   const atMicros = violation?.atMicros ?? virtualMicros
+  const property = violation?.property ?? ''
   const names = namesOf(violation)
   const step = endStep(failing, names)
   const past = new Past(failing.kernel.trace, step)
@@ -33,7 +34,11 @@ export function chainOf(
   const onWay = new Set(ways.flat().map((stop) => stop.step))
   const { leading, beside } = factLines(failing, passing, { step, atMicros, past, names, interventions, onWay })
   const steps = new Set(leading.map((line) => line.step))
-  const hops = ways.flatMap((way) => hopsOf(failing, way)).filter((line) => !steps.has(line.step))
+  const withEtcd =
+    !registry.properties.has(property) ||
+    familyOf(registry, property) !== 'own' ||
+    names.some((name) => name.includes('etcd'))
+  const hops = ways.flatMap((way) => hopsOf(failing, way, withEtcd)).filter((line) => !steps.has(line.step))
   const best = fewAlike(onceEach([...byRank([...leading, ...hops]), ...byRank(beside)]))
   const room = Math.max(0, maximum - 1 - interventions.length)
   const lines = [...interventions, ...best.slice(0, room)].toSorted(

@@ -20,9 +20,10 @@ import {
 } from '../trial/index.ts'
 import { Tally, tallyOf } from './chain/alike.ts'
 import type { ChainLine } from './chain/line.ts'
-import { chainOf } from './chain.ts'
+import { CHAIN_LINES_MAXIMUM, chainOf } from './chain.ts'
 import { phraseOf } from './phrases.ts'
 import type { StoryLine } from './story.ts'
+import { chainOfWrites, ownFindingOf } from './writes/chain.ts'
 
 export interface Differences {
   /** The first event that differs between the runs, and that event in each of them. */
@@ -76,7 +77,11 @@ export function explainFailure(
   const neighbour = nearestPassing(ablation.scenario, registry, counted)
   const passing = neighbour === undefined ? undefined : record(neighbour.scenario, registry, {}, counted)
   const needed = ablation.needed.map(({ item }) => item)
-  const chain = chainOf(failing, needed, registry, passing)
+  const finding = ownFindingOf(failing, registry)
+  const chain =
+    finding === undefined
+      ? chainOf(failing, needed, registry, passing)
+      : chainOfWrites(failing, finding, needed, { registry, run: counted }, CHAIN_LINES_MAXIMUM)
   const violatedAtMicros = failing.result.violation?.atMicros ?? failing.result.virtualMicros
   const moments = needed.map(({ atMicros }) => atMicros)
   const certainty =

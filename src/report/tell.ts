@@ -1,7 +1,7 @@
 /**
  * Makes the story of a failure from its whole trace: the chain of causes from the faults and steps to the violation. This costs
- * two runs. The second leaves out the first fault or step, to show what would have happened anyway. For a small scenario, a
- * further sentence says which faults and steps the failure needs.
+ * two runs. The second leaves out the first fault or step, to show what would have happened anyway; for a formula of the
+ * user's it finds the authors of the writes. For a small scenario, a further sentence says which faults and steps the failure needs.
  */
 import {
   ablate,
@@ -20,6 +20,7 @@ import { chainOf } from './chain.ts'
 import { counted, listed } from './names.ts'
 import { STORY_FACT_TYPES } from './phrases.ts'
 import { openingOf, STORY_LINES_MAXIMUM, type StoryLine, storyOf } from './story.ts'
+import { chainOfWrites, ownFindingOf } from './writes/chain.ts'
 
 export interface Told {
   readonly result: TrialResult
@@ -35,12 +36,15 @@ export function tell(scenario: Scenario, registry: Registry, run: RunTrial): Tol
   const { result } = recording
   if (result.violation === undefined) return { result, story: storyOf(scenario, result, registry) }
   const interventions = effective(recording)
-  const [first] = interventions
-  const other = withoutFirst(scenario, first)
+  const finding = ownFindingOf(recording, registry)
+  const other = finding === undefined ? withoutFirst(scenario, interventions[0]) : undefined
   const passing = other === undefined ? undefined : record(other, registry, {}, run)
   const saw = result.violation.saw
   const room = STORY_LINES_MAXIMUM - 1 - (saw === undefined ? 0 : 1)
-  const chain = chainOf(recording, interventions, registry, passing, room)
+  const chain =
+    finding === undefined
+      ? chainOf(recording, interventions, registry, passing, room)
+      : chainOfWrites(recording, finding, interventions, { registry, run }, room)
   const lines = chain.map(({ atMicros, text, reason }) => ({ atMicros, text: reason === 'so' ? `so ${text}` : text }))
   const seen = saw === undefined ? [] : [{ atMicros: result.violation.atMicros, text: `SAW ${saw}` }]
   return {

@@ -15,8 +15,8 @@ function wayOf({ kernel }: Recording, past: Past, item: Item): Stop[] {
   return begun === undefined ? [] : past.wayFrom(begun.step)
 }
 
-/** A line for each message on the way that goes from one process to another. */
-export function hopsOf({ kernel }: Recording, way: readonly Stop[]): Candidate[] {
+/** A line for each message on the way that goes from one process to another. `withEtcd`: also from and to members of etcd. */
+export function hopsOf({ kernel }: Recording, way: readonly Stop[], withEtcd: boolean): Candidate[] {
   const hops: Candidate[] = []
   for (let index = 1; index < way.length; index++) {
     const from = way[index - 1]!
@@ -26,11 +26,17 @@ export function hopsOf({ kernel }: Recording, way: readonly Stop[]): Candidate[]
     const { process, event } = kernel.eventOf(row)
     const message = /^(?:message|datagram) (.*)$/.exec(event)?.[1]
     if (message === undefined || sender === undefined || sender === process) continue
+    if (!withEtcd && [sender, process].some((name) => name.includes('etcd'))) continue
     const words = message.replace(/^api-/, '').replaceAll('-', ' ')
-    const text = `${sender}'s ${words} ${words.endsWith('s') ? 'reach' : 'reaches'} ${process}`
+    const text = `${nameOf(sender)}'s ${words} ${words.endsWith('s') ? 'reach' : 'reaches'} ${nameOf(process)}`
     hops.push({ atMicros: row.time, text, reason: 'so', step: row.step, rank: rankOfHop(index / way.length) })
   }
   return hops
+}
+
+/** The process that carries out the user's steps is named `operator`, which readers would take for a Kubernetes operator. */
+function nameOf(process: string): string {
+  return process === 'operator' ? 'kubectl' : process
 }
 
 /** The process of the event. For an event of the kernel itself, the process that caused it. */
