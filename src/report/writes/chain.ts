@@ -44,9 +44,9 @@ export function chainOfWrites(
   const flip = writes.find(
     ({ resource, revision }) => resource === finding.write?.kind && revision === finding.write.revision,
   )
-  const start = startOf(finding, writes)
+  const start = hasStart(finding) ? startOf(finding, writes) : undefined
   const decisive = [
-    ...startLines(failing, finding, start),
+    ...(hasStart(finding) ? startLines(failing, finding, start) : []),
     ...(flip === undefined ? factLines(failing, finding) : [lineOf(flip, finding, flippedOf(finding))]),
   ]
   const free = maximum - 1 - interventions.length - decisive.length
@@ -60,9 +60,7 @@ export function chainOfWrites(
     fromMicros: Math.min(...interventions.map((line) => line.atMicros), interventions.length === 0 ? 0 : atMicros),
   }
   const links = [
-    ...writeLinks(writes, scene).filter(
-      (line) => !decisive.some(({ step, text }) => step === line.step && text.startsWith(line.text)),
-    ),
+    ...writeLinks(writes, scene, [flip, start]),
     ...factLinks(
       failing.kernel.trace.facts.filter(({ fact }) => fact !== finding.fact),
       scene,
@@ -99,6 +97,11 @@ function factInWords(fact: Fact): string {
   return textOfFact(fact, false) ?? `the fact ${fact.type} is published`
 }
 
+/** True if the obligation began before it failed. For "once it holds, it stays" the message has that moment already. */
+function hasStart({ how, failed, because, sinceMicros, atMicros }: Finding): boolean {
+  return how !== 'broken' || (sinceMicros < atMicros && because !== failed)
+}
+
 /** The write at the moment from which the failed part was required: of the subject, or else one that the formula reads. */
 function startOf({ sinceMicros, reads, kind, key }: Finding, writes: readonly Write[]): Write | undefined {
   const then = writes.filter(({ time, resource }) => time === sinceMicros && resource in reads)
@@ -106,10 +109,9 @@ function startOf({ sinceMicros, reads, kind, key }: Finding, writes: readonly Wr
   return then.find((write) => write.resource === kind && write.key === key) ?? then.find(isRead) ?? then[0]
 }
 
-/** The write or fact that began the obligation. For "once it holds, it stays" the message has that moment already. */
+/** The write or fact that began the obligation. */
 function startLines({ kernel }: Recording, finding: Finding, write: Write | undefined): PlacedLine[] {
-  const { how, failed, because, sinceMicros, untilMicros, atMicros, factTypes } = finding
-  if (how === 'broken' && (sinceMicros === atMicros || because === failed)) return []
+  const { how, failed, because, sinceMicros, untilMicros, factTypes } = finding
   const ending =
     untilMicros === undefined
       ? `; from here on the invariant ${how === 'broken' ? 'requires' : 'waits for'} ${failed}`

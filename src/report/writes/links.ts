@@ -17,7 +17,7 @@ const DELETION = 'metadata.deletionTimestamp'
 /** The fields whose change is worth a line although the formula does not read them, with their points. */
 const NOTABLE: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   pods: { [DELETION]: 30, [READY]: 30, 'status.reason': 30, 'spec.nodeName': 10 },
-  nodes: { [READY]: 40, 'spec.unschedulable': 15, 'status.conditions[MemoryPressure].status': 20 },
+  nodes: { [READY]: 40, 'spec.unschedulable': 15 },
 }
 const OF_WORKLOADS = { [DELETION]: 30, 'spec.replicas': 25, 'spec.template.spec.containers[*].image': 20 }
 
@@ -50,11 +50,16 @@ export function pathsOf({ resource }: Write, { reads }: Finding): string[] {
   return [...(reads[resource] ?? []), ...Object.keys(NOTABLE[resource] ?? OF_WORKLOADS)]
 }
 
-export function writeLinks(writes: readonly Write[], { finding, relations, fromMicros }: Scene): Candidate[] {
+/** `shown`: writes that have a line already. */
+export function writeLinks(
+  writes: readonly Write[],
+  { finding, relations, fromMicros }: Scene,
+  shown: readonly (Write | undefined)[],
+): Candidate[] {
   const decided = lastWritesOfDeciders(writes, finding)
   return writes.flatMap((write) => {
     const relation = relations.get(idOf(write))
-    if (relation === undefined || write.time < fromMicros) return []
+    if (relation === undefined || write.time < fromMicros || shown.includes(write)) return []
     // The line of the step says what kubectl does to a workload.
     if (relation === 'owner' && write.request?.user === 'operator') return []
     const rank = POINTS[relation] + (decided.has(write) ? POINTS.decided : pointsOf(write))
@@ -68,19 +73,21 @@ function pointsOf(write: Write): number {
   if (write.previous === undefined) return write.resource === 'pods' ? POINTS.created : 0
   if (write.current === undefined) return write.previous.metadata.deletionTimestamp === undefined ? 30 : 0
   const notable: Readonly<Record<string, number>> = NOTABLE[write.resource] ?? OF_WORKLOADS
-  // A pod that becomes Ready is no trouble, and neither is one that has never been.
+  // A pod that becomes Ready is no trouble, and one that is terminating is expected to stop being Ready.
+  const isLeaving = write.previous.metadata.deletionTimestamp !== undefined
   const news = changedFields(write, Object.keys(notable)).filter(
-    ({ path, before }) => path !== READY || before === 'True',
+    ({ path, before }) => path !== READY || (before === 'True' && !isLeaving),
   )
   return Math.max(0, ...news.map(({ path }) => notable[path] ?? 0))
 }
 
 /** The last write of each field that decided. Of the peers of the flipped object only those count that are in its state. */
-function lastWritesOfDeciders(writes: readonly Write[], { objects, write: flip }: Finding): ReadonlySet<Write> {
+function lastWritesOfDeciders(writes: readonly Write[], { objects, reads, write: flip }: Finding): ReadonlySet<Write> {
   const flipped = writes.find(({ resource, revision }) => resource === flip?.kind && revision === flip.revision)
   const found = new Set<Write>()
   for (const { kind, key, fields } of objects)
     for (const { path, after } of fields) {
+      if (reads[kind]?.includes(path) !== true) continue
       const isPeer = flipped !== undefined && flipped.resource === kind && flipped.key !== key
       const isAlike = isPeer && changedFields(flipped, [path]).length > 0 && valueAt(flipped.current, path) === after
       if (isPeer && !isAlike) continue
@@ -155,6 +162,9 @@ function isTrouble(fact: RecordedFact['fact'], isLate: boolean): boolean {
     // After a missed deadline the line about the stuck pod has the scheduler's message.
     case 'pod-unschedulable':
       return !isLate
+    case 'memory-pressure':
+    case 'disk-pressure':
+      return fact.on
     case 'pods-preempted':
     case 'volume-mount-failed':
       return true

@@ -21,7 +21,7 @@ function obstacleOfPod(pod: Pod, nodeNamed: (name: string) => Node | undefined):
   const condition = (of: KubeObject | undefined, wanted: string) => conditionsOf(of).find(({ type }) => type === wanted)
   if (spec.nodeName === undefined) {
     const scheduled = condition(pod, 'PodScheduled')
-    return `is Pending${scheduled === undefined ? ': the scheduler has not handled it' : explained(scheduled)}`
+    return `is Pending${scheduled === undefined ? ': the scheduler has not bound it' : explained(scheduled)}`
   }
   const isNodeReady = condition(nodeNamed(spec.nodeName), 'Ready')?.status === 'True'
   const where = `on ${spec.nodeName}${isNodeReady ? '' : ', which is NotReady'}`

@@ -23,6 +23,9 @@ export interface DecidingObject {
 
 /** Fields by which a predicate selects the objects that it is about. */
 const IDENTITY = /^(kind$|metadata\.(name|namespace|uid|labels|ownerReferences)\b)/
+/** The search for a condition that is missing. The coming of other conditions is no news. */
+const SEARCH = /\bconditions\[\*\]\.type$/
+const DELETION = 'metadata.deletionTimestamp'
 const FIELDS_MAXIMUM = 3
 const OBJECTS_MAXIMUM = 20
 const GROUPS_SHOWN = 5
@@ -46,7 +49,7 @@ export function decidersOf(
   const deciderOf = (read: ObjectRead, further: readonly string[] = []): DecidingObject => {
     const [before, after] = versionsOf(read)
     const paths = withoutOuter([...new Set([...further, ...read.paths])])
-    const fields = paths.map((path) => fieldSeen(read.kind, path, before, after))
+    const fields = paths.map((path) => fieldSeen(read.kind, path, SEARCH.test(path) ? after : before, after))
     const most = read.isListed ? 1 : FIELDS_MAXIMUM
     const isGone = isWritten(read) && change?.current === undefined
     return { kind: read.kind, key: read.key, isSubject: isSubject(read), isGone, fields: telling(fields, most) }
@@ -74,9 +77,11 @@ function isPassedOver({ isListed, paths }: ObjectRead): boolean {
 /** The changed fields, then the last of the others. Names, labels and missing fields count only if they were read last. */
 function telling(fields: readonly FieldSeen[], most: number): FieldSeen[] {
   const changed = fields.filter(isChanged).slice(-FIELDS_MAXIMUM)
-  const same = fields.filter(
+  // Most tests of a pod ask whether it is terminating. That it is not says little.
+  const rest = fields.filter(({ path, after }) => fields.length === 1 || path !== DELETION || after !== undefined)
+  const same = rest.filter(
     (field) =>
-      !isChanged(field) && (field === fields.at(-1) || (field.after !== undefined && !IDENTITY.test(field.path))),
+      !isChanged(field) && (field === rest.at(-1) || (field.after !== undefined && !IDENTITY.test(field.path))),
   )
   return [...changed, ...same.slice(Math.max(0, same.length - (most - changed.length)))]
 }
@@ -86,7 +91,9 @@ export function pathsByKind({ now, earlier }: SecondLook): Record<string, string
   const paths = new Map<string, Set<string>>()
   for (const read of [...now, ...earlier])
     if (!isPassedOver(read)) paths.set(read.kind, new Set([...(paths.get(read.kind) ?? []), ...read.paths]))
-  return Object.fromEntries([...paths].map(([kind, all]) => [kind, withoutOuter([...all])]))
+  return Object.fromEntries(
+    [...paths].map(([kind, all]) => [kind, withoutOuter([...all]).filter((path) => !SEARCH.test(path))]),
+  )
 }
 
 /** The objects with their fields in one line. Objects with the same values share an entry; a subject alone needs no name. */

@@ -165,7 +165,7 @@ export function sawOf({ objects, fact, opening }: Finding): string | undefined {
   if (fact === undefined) return undefined
   const changed = Object.entries(fact).flatMap(([name, value]) => {
     const was = opening === undefined || opening.type !== fact.type ? undefined : Reflect.get(opening, name)
-    if (name === 'type' || typeof value === 'object') return []
+    if (name === 'type' || /(^uid|Uid|Id)$/.test(name) || typeof value === 'object') return []
     return [
       was === undefined || was === value
         ? `${name} = ${printValue(value)}`

@@ -27,7 +27,7 @@ export interface Waiting {
   readonly goal: Node
   readonly bound: Bound | undefined
   readonly source: Formula
-  /** The left side of the nearest implication around it: the reason why it is required. */
+  /** The left side of the implication that it stands directly in: the reason why it is required. */
   readonly because: Formula | undefined
 }
 
@@ -54,7 +54,7 @@ interface Making {
 }
 
 function positive(formula: Formula, because: Formula | undefined, making: Making): Node {
-  const go = (part: Formula) => positive(part, because, making)
+  const go = (part: Formula) => positive(part, reasonWithin(formula, because), making)
   const source = formula
   switch (formula.op) {
     case 'constant':
@@ -90,7 +90,7 @@ function positive(formula: Formula, because: Formula | undefined, making: Making
 
 /** The normal form of its negation. */
 function negative(formula: Formula, because: Formula | undefined, making: Making): Node {
-  const go = (part: Formula) => negative(part, because, making)
+  const go = (part: Formula) => negative(part, reasonWithin(formula, because), making)
   const source = not(formula)
   switch (formula.op) {
     case 'constant':
@@ -123,6 +123,11 @@ function negative(formula: Formula, because: Formula | undefined, making: Making
       )
     }
   }
+}
+
+/** An operator within a temporal one begins at later moments too, at which the left side of the implication need not hold. */
+function reasonWithin({ op }: Formula, because: Formula | undefined): Formula | undefined {
+  return op === 'and' || op === 'or' || op === 'not' || op === 'implies' ? because : undefined
 }
 
 function waiting(

@@ -16,12 +16,29 @@ export interface ObjectRead {
   readonly paths: Set<string>
 }
 
-export class Reads {
-  readonly #objects = new Map<string, ObjectRead>()
+/** A value that the predicate gets in place of the stored one, in every object of the kind. */
+export interface Substitute {
+  readonly kind: Kind
+  readonly path: string
+  readonly value: unknown
+}
 
-  /** The objects that were read, in order, each with the innermost fields only. */
-  get objects(): readonly ObjectRead[] {
-    return [...this.#objects.values()].map((read) => ({ ...read, paths: new Set(withoutOuter([...read.paths])) }))
+export class Reads {
+  /** The number of readings, repeats included. */
+  count = 0
+  readonly #objects = new Map<string, ObjectRead>()
+  readonly #substitute: Substitute | undefined
+
+  constructor(substitute?: Substitute) {
+    this.#substitute = substitute
+  }
+
+  /** The objects that were read, in order, each with the innermost of the paths that `choose` keeps. */
+  objects(choose: (kind: Kind, paths: readonly string[]) => readonly string[]): readonly ObjectRead[] {
+    return [...this.#objects.values()].map((read) => ({
+      ...read,
+      paths: new Set(withoutOuter(choose(read.kind, [...read.paths]))),
+    }))
   }
 
   /** A stand-in for the object that records what is read of it. */
@@ -30,7 +47,12 @@ export class Reads {
     const read = this.#objects.get(`${kind} ${key}`) ?? { kind, key, isListed, paths: new Set<string>() }
     read.isListed &&= isListed
     this.#objects.set(`${kind} ${key}`, read)
-    return recorded(object, '', read.paths) as never
+    return recorded(object, '', (path, value) => {
+      this.count++
+      read.paths.delete(path)
+      read.paths.add(path)
+      return this.#substitute?.kind === kind && this.#substitute.path === path ? this.#substitute.value : value
+    }) as never
   }
 
   /** A view whose objects record what is read of them. */
@@ -46,13 +68,12 @@ export class Reads {
   }
 }
 
+/** Records a reading, and returns the value for the predicate. */
+type OnRead = (path: string, value: unknown) => unknown
+
 /** `naming`: for an item of a list, the field that identifies it, and the path of that field in all items. */
-function recorded(value: unknown, path: string, paths: Set<string>, naming?: readonly [string, string]): unknown {
+function recorded(value: unknown, path: string, onRead: OnRead, naming?: readonly [string, string]): unknown {
   if (typeof value !== 'object' || value === null) return value
-  const note = (inner: string) => {
-    paths.delete(inner)
-    paths.add(inner)
-  }
   // The proxy gets a fresh target: with a frozen one it would have to return the target's own values.
   return new Proxy(Array.isArray(value) ? [] : {}, {
     get(_target, name) {
@@ -62,10 +83,9 @@ function recorded(value: unknown, path: string, paths: Set<string>, naming?: rea
       const item = Array.isArray(value) ? itemName(value, field) : undefined
       // A search through a list reads the name of every item. That is one reading of the list, not one of each item.
       if (item !== undefined)
-        return recorded(field, `${path}[${item.name}]`, paths, [item.field, `${path}[*].${item.field}`])
+        return recorded(field, `${path}[${item.name}]`, onRead, [item.field, `${path}[*].${item.field}`])
       const inner = name === naming?.[0] ? naming[1] : pathTo(path, name)
-      note(inner)
-      return recorded(field, inner, paths)
+      return recorded(onRead(inner, field), inner, onRead)
     },
     has: (_target, name) => Reflect.has(value, name),
     ownKeys: () => Reflect.ownKeys(value),

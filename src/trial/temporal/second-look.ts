@@ -7,7 +7,7 @@ import { keyOf } from '../../objects/index.ts'
 import type { Atom } from './atom.ts'
 import type { Claimant, Instance } from './instance.ts'
 import type { Kind } from './kinds.ts'
-import { type ObjectRead, Reads } from './reads.ts'
+import { type ObjectRead, Reads, type Substitute } from './reads.ts'
 import { declaredView, type View } from './view.ts'
 
 export interface SecondLook {
@@ -18,13 +18,43 @@ export interface SecondLook {
   readonly flipped: readonly { readonly name: string; readonly value: boolean }[]
 }
 
+const CONDITION_STATUS = /\bconditions\[[^*\]]+\]\.status$/
+
 export function secondLook(
+  atoms: readonly Atom[],
+  claimant: Claimant,
+  instance: Instance,
+  change: Change | undefined,
+): SecondLook {
+  const look = (substitute?: Substitute) => evaluate(atoms, claimant, instance, change, substitute)
+  const { now, earlier, values, outcome } = look()
+  // `({ type, status }) => type === 'Ready' && …` reads the status of every condition. A condition is idle if the
+  // predicates return and read the same, whatever its status is.
+  const idle = new Map<string, boolean>()
+  const isIdle = (kind: Kind, path: string): boolean => {
+    const known =
+      idle.get(`${kind} ${path}`) ?? ['True', 'False'].every((value) => look({ kind, path, value }).outcome === outcome)
+    idle.set(`${kind} ${path}`, known)
+    return known
+  }
+  const choose = (kind: Kind, paths: readonly string[]) => {
+    const statuses = paths.filter((path) => CONDITION_STATUS.test(path))
+    return statuses.length < 2 ? paths : paths.filter((path) => !statuses.includes(path) || !isIdle(kind, path))
+  }
+  const flipped = values.flatMap(({ name, values: [was, value] }) =>
+    typeof was === 'boolean' && typeof value === 'boolean' && was !== value ? [{ name, value }] : [],
+  )
+  return { now: now.objects(choose), earlier: earlier.objects(choose), flipped }
+}
+
+function evaluate(
   atoms: readonly Atom[],
   { cluster, compiled: { over } }: Claimant,
   instance: Instance,
   change: Change | undefined,
-): SecondLook {
-  const [now, earlier] = [new Reads(), new Reads()]
+  substitute: Substitute | undefined,
+) {
+  const [now, earlier] = [new Reads(substitute), new Reads(substitute)]
   const { object, before, isChange, isFirst, isGone } = instance
   const kind = over?.op === 'for-each-object' ? over.kind : undefined
 
@@ -42,18 +72,17 @@ export function secondLook(
         // One object decides a `some` or `every`. The objects that were tested before it do not matter.
         const decider = source.decider?.(seen)
         if (decider === undefined) return source.test(reads.through(seen))
-        decider.test(reads.of(decider.kind, decider.object))
-        return source.test(seen)
+        return decider.test(reads.of(decider.kind, decider.object))
       })
     const value = ask(now, view, object)
-    return change === undefined ? [] : [ask(earlier, viewBefore(change, view), isChange ? before : object), value]
+    return change === undefined
+      ? [undefined, value]
+      : [ask(earlier, viewBefore(change, view), isChange ? before : object), value]
   }
 
-  const flipped = [...new Set(atoms)].flatMap((atom) => {
-    const [was, value] = valuesOf(atom)
-    return typeof was === 'boolean' && typeof value === 'boolean' && was !== value ? [{ name: atom.name, value }] : []
-  })
-  return { now: now.objects, earlier: earlier.objects, flipped }
+  const values = [...new Set(atoms)].map((atom) => ({ name: atom.name, values: valuesOf(atom) }))
+  const outcome = `${values.flatMap((atom) => atom.values.map((value) => value === true))} ${now.count + earlier.count}`
+  return { now, earlier, values, outcome }
 }
 
 /** The fields that a predicate read until it threw are worth reporting all the same. */

@@ -7,7 +7,11 @@ import type { Monitor, PropertyDefinition, Violation } from '../scenario/registr
 
 export class Stage {
   readonly kernel = new Kernel({ seed: 1 })
-  readonly truth = new Truth(this.kernel, undefined, servedKinds(['events', 'jobs', 'customresourcedefinitions']))
+  readonly truth = new Truth(
+    this.kernel,
+    undefined,
+    servedKinds(['events', 'jobs', 'configmaps', 'secrets', 'customresourcedefinitions']),
+  )
   readonly calm = new Calm(this.kernel)
   readonly violations: (Violation & { readonly at: Micros })[] = []
   readonly met: string[] = []
