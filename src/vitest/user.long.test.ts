@@ -138,7 +138,7 @@ const of = (name: string): Told => told.get(name) ?? { name, state: 'missing', e
 const lineOf = (text: string) => TESTS.split('\n').findIndex((line) => line.includes(text)) + 1
 
 test('what holds passes, without a word; so does what "seatrial new invariant" writes', () => {
-  const scaffold = 'a pod that is being deleted is gone within two minutes'
+  const scaffold = 'a pod that is being deleted is gone within 120 s'
   const names = ['is restarted', 'matchers have time', 'arbitraries of any copy of fast-check']
   for (const name of ['a (good) web survives', 'matchers', scaffold, ...names])
     expect(of(name)).toMatchObject({ state: 'passed', errors: [], annotations: [] })

@@ -6,9 +6,13 @@ export function addNew(program: Command, act: Act): void {
   program
     .command('new')
     .argument('<what>', 'invariant')
-    .argument('<name>', 'lower-case words joined by hyphens')
-    .description('a property of your own and a test that runs at once')
+    .argument('<name>', 'the claim in lower-case words joined by hyphens, such as two-zones or ready-in-30s')
+    .description('an invariant that fits its name, and a test of it')
     .option('--dir <folder>', 'default: this folder')
+    .option(
+      '--manifests <path>',
+      'the manifests to take a workload from and to test; default: k8s/ or a similar folder',
+    )
     .option('--json', 'a JSON line')
-    .action(act(async () => (await import('../new-invariant.ts')).newCommand))
+    .action(act(async () => (await import('../new/new.ts')).newCommand))
 }

@@ -266,10 +266,10 @@ test('a folder that cannot be written is named before anything is run', async ()
 test('new invariant writes two files once, and does not overwrite them', async () => {
   const first = await runMain(['new', 'invariant', 'my-rule'], folder.path)
   expect(first.status).toBe(0)
-  expect(readdirSync(folder.path)).toEqual(expect.arrayContaining(['my-rule.js', 'my-rule.test.js']))
+  expect(readdirSync(folder.path)).toEqual(expect.arrayContaining(['my-rule.ts', 'my-rule.test.ts']))
   const second = await runMain(['new', 'invariant', 'my-rule'], folder.path)
-  expect(second).toMatchObject({ status: 2, err: expect.stringMatching(/my-rule\.js: the file is there already/) })
-  expect(existsSync(join(folder.path, 'my-rule.js'))).toBe(true)
+  expect(second).toMatchObject({ status: 2, err: expect.stringMatching(/my-rule\.ts: the file is there already/) })
+  expect(existsSync(join(folder.path, 'my-rule.ts'))).toBe(true)
 })
 
 test('help is no mistake', async () => {
