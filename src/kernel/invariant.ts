@@ -20,6 +20,8 @@ export class InvariantError extends Error {
  * Throws an InvariantError unless `condition` holds. `name` reads as a claim: "raft: commit never passes the last entry". The
  * `facts` argument is built before the call, whether it throws or not. On a hot path, test the condition first and call with
  * `false`.
+ *
+ * This is an assertion within a machine. A claim about the cluster is made with `property`.
  */
 export function invariant(condition: boolean, name: string, facts?: unknown): asserts condition {
   if (!condition) throw new InvariantError(name, facts)

@@ -1,69 +1,90 @@
-/** The file that `seatrial new invariant` writes works unchanged: its property registers, holds, is reached, and can fail. */
-import { readFileSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
-import { pathToFileURL } from 'node:url'
-import { afterAll, expect, test } from 'vitest'
+/** `seatrial new invariant` chooses its template by the name, and its workload from the project's manifests. */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
 import { temporaryFolder } from '../../runner/testing.ts'
-import { standardRegistry } from '../../standard-registry.ts'
-import { type PropertyDefinition, type Registry, runScenario, scenarioOfTrial } from '../../trial/index.ts'
+import { chooseDraft, TEMPLATES } from '../new/choose.ts'
+import { exportOf } from '../new/texts.ts'
 import { runMain } from './testing.ts'
 
-const folder = temporaryFolder({})
-afterAll(() => folder.remove())
+const WEB = readFileSync('fixtures/manifests/web.yaml', 'utf8')
+const web = { resource: 'deployments', name: 'web', namespace: 'shop', labels: { app: 'web' } } as const
 
-/** The file as it was written, but for the package's name, which stands for the sources here; `patience` in seconds. */
-async function scaffold(name: string, patience: string): Promise<{ registry: Registry; property: PropertyDefinition }> {
-  expect((await runMain(['new', 'invariant', name], folder.path)).status).toBe(0)
-  const text = readFileSync(join(folder.path, `${name}.js`), 'utf8')
-  expect(text).toContain("from 'seatrial'")
-  const own = text.replace("'seatrial'", JSON.stringify(pathToFileURL(resolve('src/index.ts')).href))
-  const file = join(folder.path, `${name}.own.js`)
-  writeFileSync(file, own.replace('120 * SECOND', patience))
-  const { default: register, property } = (await import(file)) as {
-    default: (registry: Registry) => void
-    property: PropertyDefinition
-  }
-  const registry = standardRegistry()
-  register(registry)
-  return { registry, property }
-}
-
-/** The trials of the scaffold's own test. */
-const trials = (registry: Registry) =>
-  Array.from({ length: 4 }, (_, index) =>
-    scenarioOfTrial(registry, { suite: 'small', defects: [], seed: 1, path: `${index}` }),
-  )
-
-test('the scaffold holds, and is reached', async () => {
-  const { registry, property } = await scaffold('pods-go', '120 * SECOND')
-  expect(property).toMatchObject({
-    id: 'pods-go',
-    mode: 'always',
-    triggers: ['a Pod', 'a Pod with "leaving"'],
-  })
-  const results = trials(registry).map((scenario) => runScenario({ ...scenario, properties: ['pods-go'] }, registry))
-  expect(results.flatMap(({ violation, error }) => violation ?? error ?? [])).toEqual([])
-  expect(results.some(({ reached }) => reached.includes('pods-go'))).toBe(true)
-})
-
-test('with no patience at all it fails, and says what it saw', async () => {
-  const { registry } = await scaffold('pods-hurry', '0')
-  const scenarios = trials(registry).map((scenario) => ({ ...scenario, faults: [], properties: ['pods-hurry'] }))
-  const failed = scenarios.map((scenario) => runScenario(scenario, registry)).find(({ violation }) => violation)
-  expect(failed?.violation?.message).toMatch(
-    /^Pod \S+: "gone" or "disturbed" was to come within 0 s after "leaving" at /,
-  )
-  expect(failed?.violation?.saw).toMatch(/^metadata\.deletionTimestamp: nothing -> /)
+test.each([
+  ['two-zones', 'once it is up, web is always ready in 2 zones'],
+  ['web-is-ready-in-3-zones', 'once it is up, web is always ready in 3 zones'],
+  ['at-least-2-ready', 'once it is up, web is always ready with at least 2 pods'],
+  ['web-stays-available', 'once it is up, web is always ready with at least 1 pod'],
+  ['pods-spread-evenly', 'at rest, no node has two ready pods of web more than another'],
+  ['spread-evenly-over-zones', 'at rest, no zone has two ready pods of web more than another'],
+  ['new-pod-is-ready-in-15s', 'a pod of web is Ready within 15 s of its creation'],
+  ['starts-within-two-minutes', 'a pod of web is Ready within 120 s of its creation'],
+  ['pods-never-share-a-node', 'no node runs more than 1 ready pod of web'],
+  ['no-oom', 'no pod of web is OOMKilled'],
+])('%s claims: %s', (name, claim) => {
+  expect(chooseDraft(name, web)).toMatchObject({ claim, isSkeleton: false })
 })
 
 test.each([
-  ['{ "type": "module" }', 'js'],
-  ['{ "type": "commonjs" }', 'mjs'],
-  ['{}', 'mjs'],
-])('in a project with %s it writes .%s files', async (project, ending) => {
-  const own = temporaryFolder({ 'package.json': project })
-  const { out } = await runMain(['new', 'invariant', 'pods-go', '--dir', 'tests'], own.path)
-  expect(out).toContain(`tests/pods-go.${ending}: the invariant`)
-  expect(readFileSync(join(own.path, `tests/pods-go.test.${ending}`), 'utf8')).toContain(`'./pods-go.${ending}'`)
-  own.remove()
+  'node-ports-are-unique',
+  'never-ready',
+  'at-most-2-ready',
+  'one-zone',
+  'restarts',
+  'no-restarts-for-5-minutes',
+  'pods-share-a-node',
+  'db-two-zones',
+])('%s gets a skeleton, not a claim that only resembles it', (name) => {
+  expect(chooseDraft(name, web)).toMatchObject({ claim: name.replaceAll('-', ' '), isSkeleton: true })
+})
+
+test('the example of each template has a claim of its own', () => {
+  const drafts = TEMPLATES.map(({ example }) => chooseDraft(example, web))
+  expect(new Set(drafts.filter(({ isSkeleton }) => !isSkeleton).map(({ claim }) => claim)).size).toBe(TEMPLATES.length)
+})
+
+test('the export is neither a keyword nor an import', () => {
+  expect(['two-zones', 'default', 'leads-to'].map(exportOf)).toEqual([
+    'twoZones',
+    'defaultInvariant',
+    'leadsToInvariant',
+  ])
+})
+
+async function made(files: Readonly<Record<string, string>>, ...words: readonly string[]) {
+  const folder = temporaryFolder(files)
+  onTestFinished(() => folder.remove())
+  const ran = await runMain(['new', 'invariant', ...words], folder.path)
+  return { ...ran, read: (file: string) => readFileSync(join(folder.path, file), 'utf8') }
+}
+
+test('with manifests, the invariant is about their workload and the commands and the test use them', async () => {
+  const { out, read } = await made({ 'k8s/web.yaml': WEB }, 'two-zones', '--dir', 'my tests')
+  expect(out).toContain("npx seatrial fuzz k8s --properties 'my tests/two-zones.ts' --budget 1m\n")
+  expect(out).toContain("npx seatrial check k8s --properties 'my tests/two-zones.ts'\n")
+  expect(read('my tests/two-zones.ts')).toContain("metadata.namespace === 'shop' && metadata.name === 'web'")
+  expect(read('my tests/two-zones.test.ts')).toContain("manifests: 'k8s'")
+})
+
+test('a workload in the name wins over a larger one', async () => {
+  const api = WEB.replaceAll('web', 'cart-api').replaceAll('shop', 'cart').replace('replicas: 3', 'replicas: 2')
+  const files = { 'ops/web.yaml': WEB, 'ops/api.yaml': api }
+  const { out } = await made(files, 'cart-api-two-zones', '--manifests', 'ops', '--json')
+  expect(JSON.parse(out)).toMatchObject({
+    claim: 'once it is up, cart-api is always ready in 2 zones',
+    manifests: 'ops',
+  })
+})
+
+test('without manifests it suggests a few trials of a suite', async () => {
+  const { out, read } = await made({ 'deploy/run.sh': 'true' }, 'no-restarts')
+  expect(out).toContain('npx seatrial run small --trials 20 --properties no-restarts.ts\n')
+  expect(read('no-restarts.test.ts')).toContain("suite: 'small'")
+})
+
+test.each([
+  [['two-zones', '--manifests', 'nowhere'], 'nowhere'],
+  [['proxy-modes-agree'], 'is a built-in property'],
+])('%s is refused', async (words, message) => {
+  expect(await made({}, ...words)).toMatchObject({ status: 2, err: expect.stringContaining(message) })
 })

@@ -2,7 +2,7 @@
  * The chain of causes for a formula of the user's: the faults and steps, the writes that link them to the failure, and the write
  * that flipped the formula. For a missed deadline it has the write that started the clock, and the obstacle at the end.
  */
-import type { Fact } from '../../kernel/index.ts'
+import type { Fact, Micros } from '../../kernel/index.ts'
 import type { Node } from '../../objects/index.ts'
 import { familyOf, type Item, type Recording, type Registry, type RunTrial } from '../../trial/index.ts'
 import { type Finding, findingIn } from '../../trial/temporal/index.ts'
@@ -44,9 +44,11 @@ export function chainOfWrites(
   const flip = writes.find(
     ({ resource, revision }) => resource === finding.write?.kind && revision === finding.write.revision,
   )
-  const start = hasStart(finding) ? startOf(finding, writes) : undefined
+  const fromMicros = interventions.length === 0 ? 0 : Math.min(...interventions.map((line) => line.atMicros))
+  const isStartShown = hasStart(finding, fromMicros)
+  const start = isStartShown ? startOf(finding, writes) : undefined
   const decisive = [
-    ...(hasStart(finding) ? startLines(failing, finding, start) : []),
+    ...(isStartShown ? startLines(failing, finding, start) : []),
     ...(flip === undefined ? factLines(failing, finding) : [lineOf(flip, finding, flippedOf(finding))]),
   ]
   const free = maximum - 1 - interventions.length - decisive.length
@@ -54,11 +56,7 @@ export function chainOfWrites(
     finding.how === 'broken'
       ? []
       : obstaclesOf(writes, relations).slice(0, Math.min(OBSTACLES_MAXIMUM, Math.max(1, free)))
-  const scene = {
-    finding,
-    relations,
-    fromMicros: Math.min(...interventions.map((line) => line.atMicros), interventions.length === 0 ? 0 : atMicros),
-  }
+  const scene = { finding, relations, fromMicros }
   const links = [
     ...writeLinks(writes, scene, [flip, start]),
     ...factLinks(
@@ -97,9 +95,9 @@ function factInWords(fact: Fact): string {
   return textOfFact(fact, false) ?? `the fact ${fact.type} is published`
 }
 
-/** True if the obligation began before it failed. For "once it holds, it stays" the message has that moment already. */
-function hasStart({ how, failed, because, sinceMicros, atMicros }: Finding): boolean {
-  return how !== 'broken' || (sinceMicros < atMicros && because !== failed)
+/** The start of a deadline always has a line. That of a lasting obligation has one if a fault or step may have caused it. */
+function hasStart({ how, failed, because, sinceMicros, atMicros }: Finding, fromMicros: Micros): boolean {
+  return how !== 'broken' || (sinceMicros >= fromMicros && sinceMicros < atMicros && because !== failed)
 }
 
 /** The write at the moment from which the failed part was required: of the subject, or else one that the formula reads. */

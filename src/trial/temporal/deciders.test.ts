@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import type { Pod } from '../../objects/index.ts'
 import {
   always,
+  and,
   type Claim,
   every,
   findingIn,
@@ -16,6 +17,7 @@ import {
   some,
   stable,
   state,
+  unless,
   within,
 } from './index.ts'
 import { Stage } from './testing.ts'
@@ -67,6 +69,14 @@ test('an obligation that began earlier says after what', () => {
   expect(played.put('configmaps', 'lock').violations[0]?.message).toBe(
     'cluster: "some ConfigMap exists" at 0:02.000, when ConfigMap default/lock was created, after "two are ready" at 0:01.000, against: never "some ConfigMap exists"',
   )
+})
+
+test('"unless" names the part that had to hold, and not the fields of its trigger', () => {
+  const db = some('pods', 'is db', ({ metadata }) => metadata.name === 'db')
+  const played = withThreePods(always(implies(and(db, twoReady), unless(twoReady, quiet))))
+  const [violation] = played.put('pods', 'b', conditions('False')).violations
+  expect(violation?.message).toMatch(/^cluster: not "two are ready" at 0:02.000, .* unless "quiet"$/)
+  expect(violation?.saw).not.toContain('default/db')
 })
 
 test('a deadline within "always" does not claim that the left side held when it began', () => {

@@ -7,7 +7,7 @@ import type { Compiled } from './compile.ts'
 import { type DecidingObject, decidersOf, pathsByKind, printDeciders } from './deciders.ts'
 import { type Explanation, explain, type Moment } from './explain.ts'
 import { type FieldSeen, printValue } from './fields.ts'
-import type { Formula } from './formula.ts'
+import { type Formula, or } from './formula.ts'
 import type { Claimant, Instance } from './instance.ts'
 import { type Kind, nameOfKind } from './kinds.ts'
 import { atomsOf } from './normal-form.ts'
@@ -72,7 +72,10 @@ export function findingOf(
   const { compiled } = claimant
   const explanation = explain(left ?? compiled.root, moment)
   const change = explanation.how === 'broken' ? claimant.change : undefined
-  const look = secondLook(explanation.atoms, claimant, instance, change)
+  const whole = secondLook(explanation.atoms, claimant, instance, change)
+  // The left side of an implication that held earlier has no part in what broke now.
+  const isLasting = explanation.how === 'broken' && explanation.sinceMicros < claimant.now
+  const look = isLasting ? secondLook(atomsOf(explanation.failed), claimant, instance, change) : whole
   // A write may only be the moment at which something else is noticed, such as the end of a disturbance.
   const isCause =
     look.flipped.length > 0 || instance.isFirst || explanation.atoms.some(({ source }) => source.on === 'asked')
@@ -92,7 +95,7 @@ export function findingOf(
       fields.map((field) => (isSubject ? field : { ...field, path: `${nameOfKind(kind)} ${key} ${field.path}` })),
     ),
     objects,
-    reads: { ...Object.fromEntries(compiled.kinds.map(({ kind }) => [kind, []])), ...pathsByKind(look) },
+    reads: { ...Object.fromEntries(compiled.kinds.map(({ kind }) => [kind, []])), ...pathsByKind(whole) },
     kind: compiled.over?.op === 'for-each-object' ? compiled.over.kind : undefined,
     factTypes: compiled.factTypes,
     write: cause && writeOf(cause, look),
@@ -112,7 +115,7 @@ function writeOf({ resource, key, revision, previous, current }: Change, { flipp
 /** The value of each part of a formula, if the formula alone does not show it: `; "ready" was true, "named" was false`. */
 function valuesOf(failed: Formula, { formula }: Compiled, instance: Instance): string {
   const parts = atomsOf(failed)
-  if (parts.length < 2 || isPlain(failed)) return ''
+  if (parts.length < 2 || isPlain(failed.op === 'unless' ? or(failed.hold, failed.goal) : failed)) return ''
   const atoms = atomsOf(formula)
   return `; ${parts.map((atom) => `"${atom.name}" was ${instance.holds(atom, atoms.indexOf(atom))}`).join(', ')}`
 }
@@ -139,7 +142,8 @@ function sentenceOf(finding: Finding, explained: Explanation): string {
   if (how === 'late' && untilMicros !== undefined)
     return `${failed} was to come within ${printTime(untilMicros - sinceMicros)} ${since}, by ${at(untilMicros)}, and did not`
   if (how === 'missing') return `${failed} was to come ${since}, and had not when the trial ended at ${at(atMicros)}`
-  const { failed: part, operator } = explained
+  const { operator } = explained
+  const part = explained.failed.op === 'unless' ? explained.failed.hold : explained.failed
   const when = `at ${at(atMicros)}${writtenOf(finding)}`
   const against = `against: ${printFormula(operator)}`
   const isLasting = because !== undefined && sinceMicros < atMicros
