@@ -1,22 +1,20 @@
-// Which files are tests, and how they run.
+// Selects the test files and sets how they run.
 //
-// `npm test` runs all but the long ones, *.long.test.ts; `npm run test:long` runs those. The quick ones together are to take a
-// minute on two cores, so a file that takes several seconds of processor time is long.
+// `npm test` runs all but the long ones, *.long.test.ts; `npm run test:long` runs those. The quick ones together are to
+// take a minute on two cores, so a file that takes more than about a second of processor time is long.
 // `npx vitest run <file>` runs either kind.
 //
 // Reproductions in .seatrial, and tests of a user's own such as "seatrial new" makes, are run only when they are asked
 // for by name.
 import { configDefaults, defineConfig } from 'vitest/config'
+import { clockPlugin } from './.ci/checks/clock-plugin.ts'
+import { SlowestFirst } from './.ci/checks/sequencer.ts'
 
 const named = process.argv.filter((word) => /\.test\.[jt]s$/.test(word))
 const reproductions = process.argv.some((word) => word.includes('.seatrial')) ? ['.seatrial/**/*.test.ts'] : []
 
-/** Whether only tests of the simulator were asked for, by their paths. They need no command line. */
-const isSimulatorOnly =
-  named.length > 0 &&
-  named.every((path) => /^(src\/(?!cli|runner|vitest)|properties|chaos|bench|oracle|page|tests)/.test(path))
-
 export default defineConfig(({ mode }) => ({
+  plugins: [clockPlugin],
   test: {
     include: [
       'src/**/*.test.ts',
@@ -27,6 +25,7 @@ export default defineConfig(({ mode }) => ({
       'oracle/**/*.test.ts',
       'page/**/*.test.ts',
       'tests/**/*.test.ts',
+      '.ci/**/*.test.ts',
       ...reproductions,
       ...named,
     ],
@@ -35,9 +34,11 @@ export default defineConfig(({ mode }) => ({
     maxWorkers: '100%',
     // The simulator has no state of its own between runs: files share its modules, which take two seconds to load.
     isolate: false,
-    // Compiled sources are kept from run to run.
-    experimental: { fsModuleCache: true },
-    globalSetup: isSimulatorOnly ? [] : ['src/cli/tests/testing-build.ts'],
+    // Compiled sources are kept from run to run, outside node_modules, which `npm ci` deletes.
+    experimental: { fsModuleCache: true, fsModuleCachePath: '.cache/vitest' },
+    globalSetup: ['src/cli/tests/testing-build.ts'],
+    setupFiles: ['.ci/checks/clock.ts'],
+    sequence: { sequencer: SlowestFirst },
     // Long tests start whole processes and clusters, on machines that may be busy.
     testTimeout: mode === 'quick' ? 60_000 : 240_000,
     hookTimeout: 120_000,

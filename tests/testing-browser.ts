@@ -9,11 +9,16 @@ const folders = (process.env.PATH ?? '').split(delimiter)
 const executablePath =
   process.env.CHROMIUM ?? NAMES.flatMap((name) => folders.map((folder) => join(folder, name))).find(existsSync)
 
-if (executablePath === undefined)
-  console.warn('no Chromium on PATH, nor in the variable CHROMIUM: the tests of pages in a browser are skipped')
+const define = test.skipIf(executablePath === undefined)
+const REASON = ' (left out: there is no Chromium on the PATH, nor in the variable CHROMIUM)'
+const withReason = (name: string) => (executablePath === undefined ? name + REASON : name)
 
 /** `test`, where there is a browser. */
-export const inBrowser = test.skipIf(executablePath === undefined)
+export function inBrowser(name: string, body: () => Promise<void>, timeout?: number): void {
+  define(withReason(name), body, timeout)
+}
+inBrowser.each = (cases: readonly string[]) => (name: string, body: (one: string) => Promise<void>, timeout?: number) =>
+  define.each(cases)(withReason(name), body, timeout)
 
 /** Undefined if there is none. It makes no requests of its own. */
 export async function openBrowser(): Promise<Browser | undefined> {

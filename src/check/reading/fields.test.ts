@@ -1,11 +1,11 @@
 /** The data about kinds equals the output of its script, and the data written by hand fits to it. */
 import { execFileSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { fieldsOf, isBuiltInGroup, kindsOf, versionsOf } from './fields.ts'
 import { VALUES, ZERO_WILL_DO } from './values.ts'
 
-test.skipIf(!existsSync('node_modules/@kubernetes/client-node'))('the file is what the script writes', () => {
+test('the file is what the script writes', () => {
   const written = execFileSync(process.execPath, ['.ci/kubernetes-fields.mjs', '--print'], { encoding: 'utf8' })
   expect(written).toBe(readFileSync('src/check/reading/kubernetes-fields.ts', 'utf8'))
 })

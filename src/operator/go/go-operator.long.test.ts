@@ -13,13 +13,12 @@ import { runOperator } from '../run/run.ts'
 import type { Deed, PlannedFault } from '../run/trial.ts'
 
 const hasGo = spawnSync('go', ['version']).status === 0
-if (!hasGo) console.warn('There is no Go on the PATH: the Go operator of fixtures/operators is not tried.')
 
 const WEBSITES = 'websites.example.com' as Resource
 const SECONDS = 1_000_000
 
 describe.skipIf(!hasGo)(
-  'an operator in Go',
+  hasGo ? 'an operator in Go' : 'an operator in Go (left out: there is no Go)',
   () => {
     let folder: string
     let files: ProjectFiles

@@ -47,8 +47,10 @@ test('an older release stays as it is, and a newer one keeps the numbers of its 
   expect(settingIn('starting manager')).toBeUndefined()
 })
 
-test.skipIf(spawnSync('go', ['version']).status !== 0)(
-  'the environment overrides the setting, and the output has the own one',
+const hasGo = spawnSync('go', ['version']).status === 0
+
+test.skipIf(!hasGo)(
+  `the environment overrides the setting, and the output has the own one${hasGo ? '' : ' (left out: there is no Go)'}`,
   () => {
     const folder = mkdtempSync(join(tmpdir(), 'read-your-writes-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
