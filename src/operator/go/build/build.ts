@@ -22,6 +22,7 @@ import { withSwitch } from '../read-your-writes.ts'
 import { type Environment, findGo, type GoTool, lastWords } from './go-tool.ts'
 import { placeOf } from './gopath.ts'
 import { leanClient } from './lean-client.ts'
+import { LinkedModules } from './module-cache.ts'
 import { hashOfSources } from './source-hash.ts'
 import { type GoPackage, StandIns } from './stand-ins.ts'
 import { standardLibraryFor } from './standard-library.ts'
@@ -138,14 +139,17 @@ async function compile(
     standIns = new StandIns(all)
     for (const path of silent) standIns.silence(path)
   }
+  const tags = source.tags.length === 0 ? [] : [`-tags=${source.tags.join(',')}`]
+  let linked: LinkedModules | undefined
   for (let round = 0; ; round++) {
-    const changed = new Map([...library, ...lean, ...switched, ...(standIns?.files() ?? [])])
+    const wanted = new Map([...library, ...lean, ...switched, ...(standIns?.files() ?? [])])
+    const changed = (await linked?.overlayOf(wanted)) ?? wanted
     const flags = [
       `-overlay=${writeOverlay(work, changed)}`,
       ...(isVendored ? ['-mod=vendor'] : []),
       // The link to the sources has another place each time. Go's cache must not depend on it.
       ...(environment.GO111MODULE === 'off' ? ['-trimpath'] : []),
-      ...(source.tags.length === 0 ? [] : [`-tags=${source.tags.join(',')}`]),
+      ...tags,
     ]
     const { isDone, errors: written } = await go.run(
       [
@@ -164,10 +168,15 @@ async function compile(
     )
     if (isDone) return standIns?.libraries ?? []
     const places = [...changed.keys()]
-    const errors = written.replaceAll(
+    const placed = written.replaceAll(
       /\S*seatrial-go-\w+\/(\d+)\.go/g,
       (copy, number) => places[Number(number)] ?? copy,
     )
+    const errors = linked?.unlinked(placed) ?? placed
+    if (linked === undefined && errors.includes('beneath GOMODCACHE')) {
+      linked = await LinkedModules.of(go, [...tags, source.package])
+      continue
+    }
     if ([...lean.keys()].some((path) => errors.includes(path))) {
       lean = new Map()
       continue
@@ -181,8 +190,7 @@ async function compile(
       continue
     }
     standIns ??= new StandIns(await packagesOf(go, source, flags))
-    if (round === ROUNDS_MAXIMUM || !standIns.learn(errors, source.module))
-      throw buildError(source, errors, environment)
+    if (round >= ROUNDS_MAXIMUM || !standIns.learn(errors, source.module)) throw buildError(source, errors, environment)
   }
 }
 
@@ -235,7 +243,11 @@ async function packagesOf(go: GoTool, source: GoSource, flags: readonly string[]
     ).map(({ path, files }) => [path, files]),
   )
   return forLinux.map(({ path, folder, files, isMain }) => ({
-    ...{ path, folder, linux: files, js: js.get(path) ?? [], isOwn: isMain === 'true' && !path.includes('/vendor/') },
+    path,
+    folder,
+    linux: files,
+    js: js.get(path) ?? [],
+    isOwn: isMain === 'true' && !path.includes('/vendor/'),
   }))
 }
 

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { UserError } from '../../../trial/index.ts'
+import { isBeneath, linkTo } from './link.ts'
 
 export interface GoTool {
   /** `go1.26.3`, as the module asks for it. */
@@ -10,6 +11,14 @@ export interface GoTool {
   readonly root: string
   /** The file that connects a compiled program with JavaScript. */
   readonly host: string
+  /** GOMODCACHE */
+  readonly moduleCache: string
+  /** GOCACHE */
+  readonly buildCache: string
+  /** The go.mod of the main module. */
+  readonly modFile: string
+  /** The go.work, in a workspace. */
+  readonly workFile: string | undefined
   run(words: readonly string[], options?: GoOptions): Promise<GoResult>
 }
 export interface GoOptions {
@@ -34,10 +43,11 @@ const BY_HAND = 'GOOS=js GOARCH=wasm CGO_ENABLED=0 go build -o operator.wasm'
 
 /** @param folder - of the module: its go.mod may ask for another Go than the installed one @throws UserError */
 export async function findGo(folder: string, environment: Environment): Promise<GoTool> {
-  const run = (words: readonly string[], options: GoOptions = {}) => runGo(folder, environment, words, options)
-  const found = await run(['env', 'GOVERSION', 'GOROOT'])
+  const names = ['GOVERSION', 'GOROOT', 'GOMODCACHE', 'GOCACHE', 'GOMOD', 'GOWORK']
+  const found = await runGo('go', folder, environment, ['env', ...names], {})
   if (!found.isDone) throw versionError(found.errors)
-  const [version = '', root = ''] = found.output.trim().split('\n')
+  const [version = '', goRoot = '', moduleCache = '', buildCache = '', modFile = '', work = ''] =
+    found.output.split('\n')
   const minor = Number(/^go1\.(\d+)/.exec(version)?.[1] ?? Number.POSITIVE_INFINITY)
   if (minor < OLDEST_MINOR)
     throw new UserError({
@@ -45,6 +55,12 @@ export async function findGo(folder: string, environment: Environment): Promise<
       where: folder,
       mend: `install 1.${OLDEST_MINOR} or a newer one from https://go.dev/dl`,
     })
+  // A toolchain that Go has downloaded for a go.mod is in the module cache, and its standard library needs overlays.
+  const isCached = isBeneath(goRoot, moduleCache)
+  const root = isCached ? linkTo(goRoot, buildCache) : goRoot
+  const program = isCached ? join(root, 'bin/go') : 'go'
+  const own = isCached ? { ...environment, GOROOT: root, GOTOOLCHAIN: 'local' } : environment
+  const run = (words: readonly string[], options: GoOptions = {}) => runGo(program, folder, own, words, options)
   const host = [join(root, 'lib/wasm/wasm_exec.js'), join(root, 'misc/wasm/wasm_exec.js')].find((file) =>
     existsSync(file),
   )
@@ -54,7 +70,8 @@ export async function findGo(folder: string, environment: Environment): Promise<
       where: root,
       mend: 'install Go from https://go.dev/dl; Debian has the file in golang-misc',
     })
-  return { version, root, host, run }
+  const workFile = work === '' || work === 'off' ? undefined : work
+  return { version, root, host, moduleCache, buildCache, modFile, workFile, run }
 }
 
 function versionError(errors: string): UserError {
@@ -80,6 +97,7 @@ export function lastWords(errors: string): string {
 }
 
 function runGo(
+  program: string,
   folder: string,
   environment: Environment,
   words: readonly string[],
@@ -87,7 +105,7 @@ function runGo(
 ): Promise<GoResult> {
   const env = { GOGC: COLLECTION, ...environment, ...TARGETS[system], CGO_ENABLED: '0' }
   return new Promise((resolve, reject) => {
-    const child = spawn('go', words, { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] })
+    const child = spawn(program, words, { cwd: folder, env, stdio: ['ignore', 'pipe', 'pipe'] })
     let output = ''
     let errors = ''
     let rest = ''
