@@ -1,6 +1,7 @@
 /** The stored state that each step of a user should result in. */
 import { mergePatch } from '../../src/apiserver/merge-patch.ts'
 import { withoutNewerFields } from '../../src/apiserver/newer.ts'
+import { LAST_APPLIED } from '../../src/cluster/apply.ts'
 import type { Cluster, WorkloadStep } from '../../src/cluster/index.ts'
 import { type KubeObject, RESOURCES, type Resource, resourceOfKind } from '../../src/objects/index.ts'
 import { contains, hasAll } from './contains.ts'
@@ -72,11 +73,13 @@ export function effectOf(step: WorkloadStep, { truth, topology }: Cluster, isMix
         status: _status,
         ...parts
       } = step.object as KubeObject & { status?: unknown }
-      const { labels, annotations } = metadata
+      const { labels } = metadata
+      // kubectl writes this annotation itself, whatever an exported manifest has in it.
+      const { [LAST_APPLIED]: _applied, ...annotations } = metadata.annotations ?? {}
       // Admission adds tolerations and more to the lists of a pod.
       const patch = {
         ...(kind.resource === 'pods' ? {} : parts),
-        metadata: { ...(labels && { labels }), ...(annotations && { annotations }) },
+        metadata: { ...(labels && { labels }), ...(metadata.annotations && { annotations }) },
       }
       return asks(kind.resource, keyFor(kind.namespaced, metadata.namespace, metadata.name), patch)
     }

@@ -134,6 +134,7 @@ export {
 export { SCENARIO_SCHEMA } from './scenario/schema.ts'
 export { signatureOf, subjectKind } from './scenario/signature.ts'
 export { nearest, nearestByLastPart, probably, suggest, UserError, type UserErrorParts } from './scenario/user-error.ts'
+export { CLUSTER, violatedObject } from './scenario/violated-object.ts'
 export { ScenarioArbitrary } from './shrink/arbitrary.ts'
 export { compareSize, SHRINK_PASSES, sizeOf } from './shrink/passes.ts'
 export {

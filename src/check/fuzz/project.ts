@@ -1,4 +1,5 @@
 /** A set of manifests with its settings, as plain data: workers make their trials of it. */
+import { LAST_APPLIED } from '../../cluster/apply.ts'
 import type { Topology } from '../../cluster/index.ts'
 import type { KubeObject } from '../../objects/index.ts'
 import { type AcceptedViolation, canonicalText, hash64, type ManifestOrigin, type Scenario } from '../../trial/index.ts'
@@ -68,7 +69,7 @@ function withoutSecretValues(object: KubeObject): KubeObject {
   const secret = object as KubeObject & { readonly data?: object; readonly stringData?: object }
   const { data, stringData, metadata } = secret
   const replaced = (values: object, value: string) => Object.fromEntries(Object.keys(values).map((key) => [key, value]))
-  const { 'kubectl.kubernetes.io/last-applied-configuration': applied, ...annotations } = metadata.annotations ?? {}
+  const { [LAST_APPLIED]: applied, ...annotations } = metadata.annotations ?? {}
   return {
     ...secret,
     metadata: applied === undefined ? metadata : { ...metadata, annotations },

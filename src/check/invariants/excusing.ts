@@ -2,10 +2,10 @@
 
 import type { Micros } from '../../kernel/index.ts'
 import type { PropertyDefinition, Scenario, Violation } from '../../trial/index.ts'
+import { violatedObject } from '../../trial/index.ts'
 import { objectText } from '../report/findings.ts'
 import { acceptedBy } from '../settings/index.ts'
 import type { Settings } from '../settings.ts'
-import { violatedObject } from './violated-object.ts'
 
 /** `isExcused` gets every violation. Only those for which it returns false are reported. */
 export function excusing(

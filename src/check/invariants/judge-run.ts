@@ -9,9 +9,9 @@ import {
   type Scenario,
   type TrialError,
   type TrialOptions,
+  violatedObject,
 } from '../../trial/index.ts'
 import { excusing } from './excusing.ts'
-import { violatedObject } from './violated-object.ts'
 
 export interface ObjectViolation extends Pick<FoundViolation, 'property' | 'message' | 'atMicros'> {
   /** `Deployment/shop/web`, or `cluster`. */

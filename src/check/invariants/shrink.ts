@@ -10,9 +10,9 @@ import {
   ScenarioArbitrary,
   shrinkFailure,
   type TrialResult,
+  violatedObject,
 } from '../../trial/index.ts'
 import { beginOf } from '../engine/as-trial.ts'
-import { violatedObject } from './violated-object.ts'
 
 export interface ShrunkViolation {
   readonly scenario: Scenario

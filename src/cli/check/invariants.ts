@@ -4,7 +4,6 @@ import type { ObjectViolation } from '../../check/invariants/judge-run.ts'
 import { type InvariantRun, SETTLE_MICROS } from '../../check/invariants/runs.ts'
 import type { ShrunkViolation } from '../../check/invariants/shrink.ts'
 import { InvariantTally } from '../../check/invariants/tally.ts'
-import { CLUSTER } from '../../check/invariants/violated-object.ts'
 import { occasionIn } from '../../check/occasions/index.ts'
 import type { CheckFinding, SourcePlace } from '../../check/outcome.ts'
 import type { ManifestSet } from '../../check/reading/manifest.ts'
@@ -14,8 +13,9 @@ import { counted } from '../../report/index.ts'
 import { ownModuleOf } from '../../runner/own-modules.ts'
 import type { Session } from '../../runner/session.ts'
 import { retire } from '../../trial/campaign/check-entries.ts'
+import { CLUSTER } from '../../trial/index.ts'
 import { type Judging, judgeRuns, type RunResult } from './invariant-runs.ts'
-import { entriesOf, folderOf, isOfInvariant, renewed, withReplay } from './keep.ts'
+import { checkedFilesOf, entriesOf, folderOf, isOfInvariant, renewed, withReplay } from './keep.ts'
 import type { SetOptions } from './one-set.ts'
 import type { OwnInvariant } from './own-invariants.ts'
 
@@ -61,7 +61,10 @@ export async function checkInvariants(
         shrunk.set(invariant.id, smallest)
         const { result, story } = smallest
         const explanation = `${result.violation?.message ?? finding.explanation}.${found.remark}`
-        const about = { check: { finding: invariant.id, object, manifests: options.paths }, ...ownModuleOf(session) }
+        const about = {
+          check: { finding: invariant.id, object, ...checkedFilesOf(check.subject, options) },
+          ...ownModuleOf(session),
+        }
         return withReplay(session, { ...finding, explanation, story }, smallest, about)
       }),
     )

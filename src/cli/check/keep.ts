@@ -9,6 +9,7 @@ import type { Shown } from '../../check/engine/engine.ts'
 import { CHECK_FACT_TYPES, checkStory } from '../../check/engine/story.ts'
 import { trialFinding } from '../../check/findings/index.ts'
 import { harmOf } from '../../check/findings/judge.ts'
+import { originOf, type Source } from '../../check/fuzz/project.ts'
 import { occasionIn, occasionNamed } from '../../check/occasions/index.ts'
 import { upgrade } from '../../check/occasions/upgrade.ts'
 import type { CheckFinding, Replay } from '../../check/outcome.ts'
@@ -38,18 +39,28 @@ export function folderOf(session: Session) {
   return corpusFolder(path, relative(session.io.folder, path))
 }
 
+type CheckedFiles = Pick<AboutCheck['check'], 'manifests' | 'origin'>
+
+/** The notes of a kept finding by which other commands find today's manifests. */
+export function checkedFilesOf(
+  subject: CheckSubject,
+  { paths, source = { paths: [] } }: { readonly paths: readonly string[]; readonly source?: Source },
+): CheckedFiles {
+  return { manifests: paths, origin: originOf(subject, source) }
+}
+
 /** Adds the replay command to the finding. Returns the finding unchanged if its trial does not fail or nothing can be written. */
 export async function kept(
   session: Session,
   finding: CheckFinding,
   { harms }: Shown,
-  paths: readonly string[],
+  files: CheckedFiles,
 ): Promise<CheckFinding> {
   const [worst] = harms
   if (worst === undefined) return finding
   const scenario = scenarioOf(worst, worst.cause)
   const { result } = await session.pool.run({ kind: 'scenario', scenario })
-  const check = { finding: finding.id, object: worst.object, manifests: paths }
+  const check = { finding: finding.id, object: worst.object, ...files }
   return withReplay(session, finding, { scenario, result }, { check })
 }
 

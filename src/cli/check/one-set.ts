@@ -2,6 +2,7 @@
 
 import { trialResultOf } from '../../check/engine/as-trial.ts'
 import type { Run, Shown } from '../../check/engine/engine.ts'
+import type { Source } from '../../check/fuzz/project.ts'
 import type { ShrunkViolation } from '../../check/invariants/shrink.ts'
 import type { CheckFinding, CheckOutcome } from '../../check/outcome.ts'
 import type { ManifestSet } from '../../check/reading/manifest.ts'
@@ -13,7 +14,7 @@ import type { Session } from '../../runner/session.ts'
 import { Campaign, type CampaignSummary } from '../../trial/index.ts'
 import { drive } from './drive.ts'
 import { checkInvariants } from './invariants.ts'
-import { kept, lookAgain, unloadedInvariants } from './keep.ts'
+import { checkedFilesOf, kept, lookAgain, unloadedInvariants } from './keep.ts'
 import type { OwnInvariant } from './own-invariants.ts'
 import type { CheckProgress } from './progress.ts'
 
@@ -24,6 +25,8 @@ export interface SetOptions extends Omit<SetCheckOptions, 'onRun' | 'onPlan' | '
   readonly aside?: string
   /** The files as they were named: findings of earlier checks of them are tried again. */
   readonly paths: readonly string[]
+  /** The way to read the manifests again, for kept findings. Default: there is none. */
+  readonly source?: Source
   /** Called before the first trial. */
   onHead(head: Pick<CheckOutcome, 'subject' | 'cluster'>): void
 }
@@ -62,7 +65,7 @@ export async function checkSet(session: Session, set: ManifestSet, options: SetO
       if (aside !== undefined) return
       // Runs in parallel with the other trials.
       keeping.push(
-        kept(session, finding, one, paths).then(({ replay }) => {
+        kept(session, finding, one, checkedFilesOf(subject, options)).then(({ replay }) => {
           if (replay !== undefined) check.addReplay(finding, replay)
         }),
       )

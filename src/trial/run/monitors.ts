@@ -8,6 +8,7 @@ import { coversObject } from '../scenario/accepted.ts'
 import type { Monitor, PropertyDefinition, Reporter, Violation } from '../scenario/registry.ts'
 import type { FoundViolation, TrialResult } from '../scenario/result.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { violatedObject } from '../scenario/violated-object.ts'
 import { APPLIED_OBJECTS_ARE_TAKEN, watchApplied } from './applied.ts'
 import { withListenersWrapped } from './listening.ts'
 import type { ActivityListener, Watcher } from './play.ts'
@@ -125,10 +126,12 @@ export class Monitors implements Watcher {
   }
 
   /** The list for a violation that does not end the trial. */
-  #toleratedIn({ property, subject }: Violation & { readonly property: string }) {
-    if (this.#noted.some(({ id }) => id === property)) return this.#notes
-    const isAccepted = this.#scenario.accepted?.some(
-      (entry) => entry.property === property && coversObject(entry.object, subject),
+  #toleratedIn(violation: Violation & { readonly property: string }) {
+    const { accepted, objects } = this.#scenario
+    if (this.#noted.some(({ id }) => id === violation.property)) return this.#notes
+    const isAccepted = accepted?.some(
+      ({ property, object }) =>
+        property === violation.property && coversObject(object, violatedObject(violation, objects).replace('/', ' ')),
     )
     return isAccepted === true ? this.#accepted : undefined
   }
