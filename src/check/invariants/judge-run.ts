@@ -14,7 +14,7 @@ import {
 import { excusing } from './excusing.ts'
 
 export interface ObjectViolation extends Pick<FoundViolation, 'property' | 'subject' | 'message'> {
-  /** `Deployment shop/web`, or `cluster`. */
+  /** `Deployment/shop/web`, or `cluster`. */
   readonly object: string
 }
 

@@ -7,7 +7,7 @@ import { InvariantTally } from '../../check/invariants/tally.ts'
 import { occasionIn } from '../../check/occasions/index.ts'
 import type { CheckFinding } from '../../check/outcome.ts'
 import type { ManifestSet } from '../../check/reading/manifest.ts'
-import { placeOf } from '../../check/report/findings.ts'
+import { objectText, placeOf } from '../../check/report/findings.ts'
 import type { SetCheck } from '../../check/set-check.ts'
 import { acceptedBy, acceptedViolations } from '../../check/settings/index.ts'
 import { counted } from '../../report/index.ts'
@@ -16,7 +16,7 @@ import type { Session } from '../../runner/session.ts'
 import { retire } from '../../trial/campaign/check-entries.ts'
 import { CLUSTER } from '../../trial/index.ts'
 import { type Judging, judgeRuns, type RunResult } from './invariant-runs.ts'
-import { checkedOf, entriesOf, folderOf, isOfInvariant, renewed, withReplay } from './keep.ts'
+import { checkedFilesOf, entriesOf, folderOf, isOfInvariant, renewed, withReplay } from './keep.ts'
 import type { SetOptions } from './one-set.ts'
 import type { OwnInvariant } from './own-invariants.ts'
 
@@ -63,7 +63,7 @@ export async function checkInvariants(
         const { result, story } = smallest
         const explanation = `${result.violation?.message ?? finding.explanation}.`
         const about = {
-          check: { ...checkedOf(check.subject, options), finding: invariant.id, object: idOf(object) },
+          check: { ...checkedFilesOf(check.subject, options), finding: invariant.id, object },
           ...ownModuleOf(session),
         }
         return withReplay(session, { ...finding, explanation, story }, smallest, about)
@@ -86,7 +86,7 @@ function violationsOf(
 ) {
   const { id, place } = invariant
   const acceptanceOf = ({ subject, object }: ObjectViolation) =>
-    acceptedBy(settings, id, object, today) ?? acceptedBy(settings, id, subject, today)
+    acceptedBy(settings, id, objectText(object), today) ?? acceptedBy(settings, id, subject, today)
   const all = results.flatMap(({ run, violations }) =>
     violations.filter(({ property }) => property === id).map((violation) => ({ run, violation })),
   )
@@ -98,7 +98,7 @@ function violationsOf(
   const objects = new Set(shown.map(({ violation }) => violation.object))
   const finding: CheckFinding = {
     id,
-    places: [...objects].map((object) => placeOf(set, idOf(object), '') ?? { ...place, object: CLUSTER }),
+    places: [...objects].map((object) => placeOf(set, object, '') ?? { ...place, object: CLUSTER }),
     title: violationTitle(invariant),
     explanation: first.violation.message,
     story: [],
@@ -111,11 +111,6 @@ function violationsOf(
   const accepted = acceptance === undefined ? acceptedViolations(settings, [id], today) : []
   const scenario = { ...first.run.scenario, properties: [id], ...(accepted.length === 0 ? {} : { accepted }) }
   return { finding, object: first.violation.object, scenario }
-}
-
-/** `Deployment shop/web` -> `Deployment/shop/web` */
-function idOf(object: string): string {
-  return object.replace(' ', '/')
 }
 
 /**
@@ -133,7 +128,7 @@ async function judgeKept(
   for (const entry of entriesOf(session, paths).filter(isOfInvariant)) {
     const { finding, object } = entry.about.check
     const shows = ({ violations }: RunResult) =>
-      violations.some((one) => one.property === finding && idOf(one.object) === object)
+      violations.some((one) => one.property === finding && one.object === object)
     const scenario = tally.working.includes(finding) && !results.some(shows) ? renewed(subject, entry) : undefined
     if (scenario === undefined) continue
     const run: InvariantRun = {

@@ -39,14 +39,14 @@ export function folderOf(session: Session) {
   return corpusFolder(path, relative(session.io.folder, path))
 }
 
-type Checked = Pick<AboutCheck['check'], 'manifests' | 'origin'>
+type CheckedFiles = Pick<AboutCheck['check'], 'manifests' | 'origin'>
 
-/** The notes by which other commands read today's manifests for an entry. */
-export function checkedOf(
+/** The notes of a kept finding by which other commands find today's manifests. */
+export function checkedFilesOf(
   subject: CheckSubject,
-  { paths, source }: { readonly paths: readonly string[]; readonly source?: Source },
-): Checked {
-  return { manifests: paths, ...(source && { origin: originOf(subject, source) }) }
+  { paths, source = { paths: [] } }: { readonly paths: readonly string[]; readonly source?: Source },
+): CheckedFiles {
+  return { manifests: paths, origin: originOf(subject, source) }
 }
 
 /** Adds the replay command to the finding. Returns the finding unchanged if its trial does not fail or nothing can be written. */
@@ -54,13 +54,13 @@ export async function kept(
   session: Session,
   finding: CheckFinding,
   { harms }: Shown,
-  checked: Checked,
+  files: CheckedFiles,
 ): Promise<CheckFinding> {
   const [worst] = harms
   if (worst === undefined) return finding
   const scenario = scenarioOf(worst, worst.cause)
   const { result } = await session.pool.run({ kind: 'scenario', scenario })
-  const check = { finding: finding.id, object: worst.object, ...checked }
+  const check = { finding: finding.id, object: worst.object, ...files }
   return withReplay(session, finding, { scenario, result }, { check })
 }
 

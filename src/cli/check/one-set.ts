@@ -14,7 +14,7 @@ import type { Session } from '../../runner/session.ts'
 import { Campaign, type CampaignSummary } from '../../trial/index.ts'
 import { drive } from './drive.ts'
 import { checkInvariants } from './invariants.ts'
-import { checkedOf, kept, lookAgain, unloadedInvariants } from './keep.ts'
+import { checkedFilesOf, kept, lookAgain, unloadedInvariants } from './keep.ts'
 import type { OwnInvariant } from './own-invariants.ts'
 import type { CheckProgress } from './progress.ts'
 
@@ -25,7 +25,7 @@ export interface SetOptions extends Omit<SetCheckOptions, 'onRun' | 'onPlan' | '
   readonly aside?: string
   /** The files as they were named: findings of earlier checks of them are tried again. */
   readonly paths: readonly string[]
-  /** The way to read the same manifests again. Default: by `paths` alone. */
+  /** The way to read the manifests again, for kept findings. Default: there is none. */
   readonly source?: Source
   /** Called before the first trial. */
   onHead(head: Pick<CheckOutcome, 'subject' | 'cluster'>): void
@@ -65,7 +65,7 @@ export async function checkSet(session: Session, set: ManifestSet, options: SetO
       if (aside !== undefined) return
       // Runs in parallel with the other trials.
       keeping.push(
-        kept(session, finding, one, checkedOf(subject, options)).then(({ replay }) => {
+        kept(session, finding, one, checkedFilesOf(subject, options)).then(({ replay }) => {
           if (replay !== undefined) check.addReplay(finding, replay)
         }),
       )

@@ -70,8 +70,7 @@ beforeAll(() => {
     'true/operator.test.js': operatorTest('true'),
     'reporter.js': REPORTER,
   })
-  cpSync('fixtures/operators/websites', join(project.path, 'websites'), { recursive: true })
-  cpSync('fixtures/operators/apps', join(project.path, 'apps'), { recursive: true })
+  cpSync('fixtures/operators', project.path, { recursive: true })
 })
 afterAll(() => project.remove())
 

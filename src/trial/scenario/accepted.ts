@@ -23,6 +23,7 @@ export function isAccepted(
   return accepted.some(
     ({ property, object }) =>
       property === violation.property &&
-      (coversObject(object, violation.subject) || coversObject(object, violatedObject(violation, objects))),
+      (coversObject(object, violation.subject) ||
+        coversObject(object, violatedObject(violation, objects).replace('/', ' '))),
   )
 }
