@@ -23,7 +23,7 @@ async function loadMain(): Promise<typeof main> {
 }
 
 /** Runs a command in this process, with `folder` as the current folder. */
-export async function runMain(argv: readonly string[], folder: string): Promise<Ran> {
+export async function runMain(argv: readonly string[], folder: string, more: Partial<Io> = {}): Promise<Ran> {
   let out = ''
   let err = ''
   const io: Io = {
@@ -36,6 +36,7 @@ export async function runMain(argv: readonly string[], folder: string): Promise<
     environment: {},
     folder,
     onInterrupt: () => () => {},
+    ...more,
   }
   const run = await loadMain()
   const status = await run(argv, io)
