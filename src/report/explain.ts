@@ -6,6 +6,7 @@ import { firstDifference, type Micros } from '../kernel/index.ts'
 import {
   type Ablation,
   ablate,
+  asBegun,
   type Certainty,
   type CertaintyOptions,
   findCertainty,
@@ -72,8 +73,10 @@ export function explainFailure(
   const first = counted(scenario)
   const { signature } = first
   if (signature === undefined) return undefined
-  const ablation = ablate(scenario, signature, counted)
-  const failing = record(ablation.scenario, registry, {}, counted)
+  const least = ablate(scenario, signature, counted)
+  const failing = record(least.scenario, registry, {}, counted)
+  const begun = least.needed.map((one) => ({ ...one, item: asBegun(one.item, failing.result) }))
+  const ablation = { ...least, needed: begun.toSorted((a, b) => a.item.atMicros - b.item.atMicros) }
   const neighbour = nearestPassing(ablation.scenario, registry, counted)
   const passing = neighbour === undefined ? undefined : record(neighbour.scenario, registry, {}, counted)
   const needed = ablation.needed.map(({ item }) => item)

@@ -12,7 +12,7 @@ export function describeStep(step: WorkloadStep): string {
       ({ object, untilThere }) =>
         `apply ${object.kind} ${object.metadata.name}${untilThere === true ? ' until it is there' : ''}`,
     )
-    .with({ kind: 'scale' }, ({ replicas }) => `scale ${target} to ${replicas}`)
+    .with({ kind: 'scale' }, (scale) => `scale ${target} to ${scale.replicas}${length(scale)}`)
     .with({ kind: 'set-image' }, ({ image }) => `set image of ${target} to ${image}`)
     .with({ kind: 'restart-rollout' }, () => `rollout restart ${target}`)
     .with({ kind: 'pause-rollout' }, () => `rollout pause ${target}`)
@@ -32,7 +32,8 @@ export function describeStep(step: WorkloadStep): string {
     .with({ kind: 'etcd-move-leader' }, ({ member }) => `move-leader ${member}`)
     .with({ kind: 'etcd-defragment' }, ({ member }) => `defrag ${member}`)
     .with({ kind: 'etcd-compact' }, () => 'compact')
-    .with({ kind: P.union('cordon', 'uncordon', 'drain') }, ({ kind, node }) => `${kind} ${node}`)
+    .with({ kind: 'uncordon' }, ({ node }) => `uncordon ${node}`)
+    .with({ kind: P.union('cordon', 'drain') }, (work) => `${work.kind} ${work.node}${length(work)}`)
     .with(
       { kind: 'upgrade-nodes' },
       ({ nodes, surge = [] }) => `upgrade ${nodes.join(', ')}${surge.length > 0 ? ' with a surge' : ' in place'}`,

@@ -4,6 +4,7 @@
  */
 import type { Micros } from '../kernel/index.ts'
 import type { Registry, Scenario, TimedFact, TrialResult } from '../trial/index.ts'
+import { beginOfStep } from '../trial/index.ts'
 import { concerns, namesOf } from './concern.ts'
 import { counted, listed } from './names.ts'
 import { phraseOf } from './phrases.ts'
@@ -108,7 +109,7 @@ function interventionsOf(scenario: Scenario, result: TrialResult, registry: Regi
   })
   const steps = scenario.workload.map(
     (step, order): Ranked => ({
-      atMicros: step.atMicros,
+      atMicros: beginOfStep(step, result),
       rank: RANKS.step,
       order: order - 500,
       text: commandOf(step),
@@ -143,5 +144,6 @@ function merged(lines: readonly Ranked[]): StoryLine[] {
 
 /** The size of a scenario in words: faults, workload steps and the length of the active phase. */
 export function sizeInWords(scenario: Scenario): string {
-  return `${counted(scenario.faults.length, 'fault')}, ${counted(scenario.workload.length, 'step')}, active for ${duration(scenario.durationMicros)}`
+  const length = scenario.sequence === undefined ? `, active for ${duration(scenario.durationMicros)}` : ''
+  return `${counted(scenario.faults.length, 'fault')}, ${counted(scenario.workload.length, 'step')}${length}`
 }

@@ -5,6 +5,7 @@
  */
 import {
   ablate,
+  asBegun,
   type Item,
   itemsOf,
   type Recording,
@@ -17,7 +18,7 @@ import {
 } from '../trial/index.ts'
 import { describeItem } from './chain/interventions.ts'
 import { chainOf } from './chain.ts'
-import { counted, listed } from './names.ts'
+import { listed } from './names.ts'
 import { STORY_FACT_TYPES } from './phrases.ts'
 import { openingOf, STORY_LINES_MAXIMUM, type StoryLine, storyOf } from './story.ts'
 import { chainOfWrites, ownFindingOf } from './writes/chain.ts'
@@ -68,9 +69,10 @@ function withoutFirst(scenario: Scenario, first: Item | undefined): Scenario | u
 function effective({ scenario, result }: Recording): readonly Item[] {
   const end = result.violation?.atMicros ?? result.virtualMicros
   const effective = new Set(result.ledger.filter((entry) => entry.bit).map(({ fault }) => fault))
-  const items = itemsOf(scenario).filter(
-    ({ list, id, atMicros }) => atMicros <= end && (list === 'workload' || effective.has(id)),
-  )
+  const items = itemsOf(scenario)
+    .map((item) => asBegun(item, result))
+    .filter(({ list, id, atMicros }) => atMicros <= end && (list === 'workload' || effective.has(id)))
+    .toSorted((a, b) => a.atMicros - b.atMicros)
   return items.slice(-Math.floor(STORY_LINES_MAXIMUM / 2))
 }
 
@@ -84,5 +86,5 @@ export function whyOf(scenario: Scenario, signature: string, registry: Registry,
   const texts = needed.map(({ item }) => `"${describeItem(item, scenario, registry)}"`)
   if (needed.length === 1) return `it needs ${texts[0]}, and nothing else`
   const alone = needed.filter(({ failsAlone }) => failsAlone).length
-  return `it needs ${listed(texts)}${alone === 0 ? `: none of the ${counted(needed.length, 'cause')} can be left out` : ''}`
+  return `it needs ${listed(texts)}${alone === 0 ? `: ${needed.length === 2 ? 'neither' : 'none of them'} can be left out` : ''}`
 }

@@ -27,7 +27,7 @@ const subjectOf = (workload: Workload | undefined) => workload?.name ?? 'a Deplo
 function onceUp(workload: Workload | undefined, name: string, least: number, reads: string, test: string): Draft {
   return {
     claim: `once it is up, ${subjectOf(workload)} is always ${name}`,
-    except: `after it is scaled below ${counted(least, 'replica')}`,
+    except: `while a fault is at work, and after it is scaled below ${counted(least, 'replica')}`,
     helpers: [READY_PODS],
     formula: forWorkload(
       workload,
@@ -40,7 +40,8 @@ const scaledDown = workload.is(
   'scaled down',
   ({ metadata, spec }) => (metadata.generation ?? 1) > 1 && (spec.replicas ?? 1) < ${least},
 )
-return always(implies(up, unless(holds, scaledDown)))`,
+// Without "disturbed" it must also hold while nodes are lost and containers crash, several at a time.
+return always(implies(up, unless(holds, or(scaledDown, disturbed))))`,
     ),
   }
 }
@@ -170,17 +171,17 @@ const endpoints: Template = {
       ? undefined
       : {
           claim: `once a Service has ${counted(count, 'ready endpoint')}, it never has fewer`,
-          formula: `forEach('services', (service) =>
-    stable(
-      service.is('served', ['endpointslices'], ({ metadata: { namespace, name } }, view) => {
-        const endpoints = [...view.list('endpointslices')]
-          .filter(({ metadata }) => metadata.namespace === namespace)
-          .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
-          .flatMap((slice) => slice.endpoints ?? [])
-        return endpoints.filter(({ conditions }) => conditions?.ready !== false).length >= ${count}
-      }),
-    ),
-  )`,
+          except: 'while a fault is at work',
+          formula: `forEach('services', (service) => {
+    const served = service.is('served', ['endpointslices'], ({ metadata: { namespace, name } }, view) => {
+      const endpoints = [...view.list('endpointslices')]
+        .filter(({ metadata }) => metadata.namespace === namespace)
+        .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
+        .flatMap((slice) => slice.endpoints ?? [])
+      return endpoints.filter(({ conditions }) => conditions?.ready !== false).length >= ${count}
+    })
+    return always(implies(served, unless(served, disturbed)))
+  })`,
         },
 }
 

@@ -132,6 +132,8 @@ function dialsOf(scenario: Scenario): Dial[] {
       dials.push({ item, field: name, now: value, set })
     }
   }
+  // The steps of a sequence begin when their turn comes, whatever their moments are.
+  if (scenario.sequence !== undefined) return dials
   for (const [index, step] of scenario.workload.entries()) {
     const set = (atMicros: Micros) => ({
       ...scenario,

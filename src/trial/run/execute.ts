@@ -83,6 +83,7 @@ class Trial {
   readonly #given: Scenario
   readonly #options: TrialOptions
   readonly #facts: TimedFact[] = []
+  readonly #stepsBeganAt: Record<string, Micros> = {}
   readonly #monitors: Monitors
   readonly #play: (watchers: readonly Watcher[]) => Played
   #error: TrialError | undefined
@@ -113,6 +114,10 @@ class Trial {
   }
 
   #keepFacts({ kernel }: Cluster): void {
+    if (this.#given.sequence !== undefined)
+      kernel.subscribe('step-started', ({ id }) => {
+        this.#stepsBeganAt[id] = kernel.now
+      })
     for (const type of this.#options.factTypes ?? [])
       kernel.subscribe(type as FactType, (fact) => this.#facts.push({ atMicros: kernel.now, fact }))
   }
@@ -168,6 +173,7 @@ class Trial {
       virtualMicros: cluster?.kernel.now ?? 0,
       steps: cluster?.kernel.steps ?? 0,
       ledger,
+      ...(this.#given.sequence === undefined ? {} : { stepsBeganAt: this.#stepsBeganAt }),
       reached,
       ...(met.length === 0 ? {} : { met }),
       seen,

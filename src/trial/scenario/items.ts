@@ -1,5 +1,6 @@
 /** The faults and workload steps of a scenario as one list of items that can be taken out: what a failure may need. */
 import type { Micros } from '../../kernel/index.ts'
+import type { TrialResult } from './result.ts'
 import type { Scenario } from './scenario.ts'
 
 export interface Item {
@@ -14,6 +15,16 @@ export function itemsOf(scenario: Scenario): Item[] {
   const faults = scenario.faults.map(({ id, kind, atMicros }): Item => ({ list: 'faults', id, kind, atMicros }))
   const steps = scenario.workload.map(({ id, kind, atMicros }): Item => ({ list: 'workload', id, kind, atMicros }))
   return [...faults, ...steps].sort((a, b) => a.atMicros - b.atMicros)
+}
+
+/** The moment at which a step began. A step of a sequence waits for its turn; one that never began counts as after the end. */
+export function beginOfStep({ id, atMicros }: Pick<Item, 'id' | 'atMicros'>, result: TrialResult): Micros {
+  return result.stepsBeganAt === undefined ? atMicros : (result.stepsBeganAt[id] ?? result.virtualMicros + 1)
+}
+
+/** The item with the moment that it had in a run. */
+export function asBegun(item: Item, result: TrialResult): Item {
+  return item.list === 'faults' ? item : { ...item, atMicros: beginOfStep(item, result) }
 }
 
 /** The scenario with these items and no others; all else stays. */

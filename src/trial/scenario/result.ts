@@ -66,6 +66,8 @@ export interface TrialResult {
   /** Events that the kernel carried out. */
   readonly steps: number
   readonly ledger: readonly LedgerEntry[]
+  /** In a scenario with `sequence`: the moment at which each step began, by its id. */
+  readonly stepsBeganAt?: Readonly<Record<string, Micros>>
   /** Properties whose trigger was met. */
   readonly reached: readonly string[]
   /** For properties made of formulas: which of their triggers came up. */
