@@ -98,7 +98,7 @@ export {
 } from './run/play.ts'
 export { runScenario } from './run/run.ts'
 export { type About, aboutOf, groupOf, shapeOf } from './scenario/about.ts'
-export { coversObject } from './scenario/accepted.ts'
+export { coversObject, isAccepted } from './scenario/accepted.ts'
 export { canonicalText, hash64 } from './scenario/canonical.ts'
 export { assertRunnable, mistakesOf, type ScenarioMistake } from './scenario/check.ts'
 export { chooseProperties, familyOf, fitsPattern } from './scenario/choose-properties.ts'

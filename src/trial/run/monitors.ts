@@ -4,11 +4,10 @@
  */
 import type { Cluster } from '../../cluster/index.ts'
 import type { Micros } from '../../kernel/index.ts'
-import { coversObject } from '../scenario/accepted.ts'
+import { isAccepted } from '../scenario/accepted.ts'
 import type { Monitor, PropertyDefinition, Reporter, Violation } from '../scenario/registry.ts'
 import type { FoundViolation, TrialResult } from '../scenario/result.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { violatedObject } from '../scenario/violated-object.ts'
 import { APPLIED_OBJECTS_ARE_TAKEN, watchApplied } from './applied.ts'
 import { withListenersWrapped } from './listening.ts'
 import type { ActivityListener, Watcher } from './play.ts'
@@ -127,13 +126,8 @@ export class Monitors implements Watcher {
 
   /** The list for a violation that does not end the trial. */
   #toleratedIn(violation: Violation & { readonly property: string }) {
-    const { accepted, objects } = this.#scenario
     if (this.#noted.some(({ id }) => id === violation.property)) return this.#notes
-    const isAccepted = accepted?.some(
-      ({ property, object }) =>
-        property === violation.property && coversObject(object, violatedObject(violation, objects).replace('/', ' ')),
-    )
-    return isAccepted === true ? this.#accepted : undefined
+    return isAccepted(violation, this.#scenario) ? this.#accepted : undefined
   }
 
   /** The violations that did not end the trial. */

@@ -9,7 +9,10 @@ export const CLUSTER = 'cluster'
 const NAMED_OBJECT = /\b([A-Z][A-Za-z]+) ([a-z0-9.-]+\/[a-z0-9.-]+)/g
 
 /** Returns an id such as `Deployment/shop/web`, or `cluster`. */
-export function violatedObject({ subject, saw = '' }: Violation, objects: readonly KubeObject[]): string {
+export function violatedObject(
+  { subject, saw = '' }: Pick<Violation, 'subject' | 'saw'>,
+  objects: readonly KubeObject[],
+): string {
   const ids = objects.map(({ kind, metadata: { namespace, name } }) => [kind, namespace ?? [], name].flat().join('/'))
   const own = subject.replace(' ', '/')
   if (ids.includes(own)) return own
