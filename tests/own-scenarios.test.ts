@@ -18,9 +18,9 @@ const scenarios = fc.record({ drained: node, lost: node, drainAt: moment, lossAt
   }),
 )
 
-const noOom = property({ id: 'no-oom', claim: 'no container is OOMKilled', formula: never(happens('out-of-memory')) })
+const noKill = property({ id: 'no-kill', claim: 'no container gets SIGKILL', formula: never(happens('kill-sent')) })
 
-test(noOom.claim, () => {
-  const registry = standardRegistry().property(noOom)
-  expect(() => assertSurvives({ registry, scenarios, properties: [noOom.id], trials: 2 })).not.toThrow()
+test(noKill.claim, () => {
+  const registry = standardRegistry().property(noKill)
+  expect(() => assertSurvives({ registry, scenarios, properties: [noKill.id], trials: 2 })).not.toThrow()
 })

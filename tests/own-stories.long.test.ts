@@ -31,7 +31,7 @@ const WEB = readFileSync('fixtures/manifests/web.yaml', 'utf8')
 const AT = 20 * SECOND
 const DRAIN = { workload: [{ id: 'w', kind: 'drain', atMicros: AT, node: 'node-0' }] } as const
 const ROLLOUT = {
-  workload: [{ id: 'w', kind: 'restart-rollout', atMicros: AT, namespace: 'shop', deployment: 'web' }],
+  workload: [{ id: 'w', kind: 'restart-rollout', atMicros: AT, namespace: 'shop', deployment: 'web', token: '1' }],
 } as const
 const fault = (kind: string, parameters: Scenario['faults'][number]['parameters']) => ({
   faults: [{ id: 'f', kind, atMicros: AT - SECOND, durationMicros: 80 * SECOND, parameters }],

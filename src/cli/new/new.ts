@@ -69,6 +69,7 @@ function reportOf(io: Io, invariant: string, test: string, choice: Choice, proje
   return [
     `${invariant}: ${choice.isSkeleton ? 'a skeleton for ' : ''}"${choice.claim}"`,
     `${test}: its test, on ${project?.path ?? 'the built-in suite "small"; --manifests <path> names your own manifests'}`,
+    ...(choice.note === undefined ? [] : ['', choice.note]),
     ...(choice.isSkeleton ? skeleton : []),
     '',
     ...commands.map((command) => `  ${command}`),

@@ -87,19 +87,38 @@ function neverOf(example: string, word: RegExp, allows: RegExp, claim: string, e
   }
 }
 
+const NEEDS_MEMORY = 'It is judged only where the memory that programs need is known: needsMemory in seatrial.yaml.'
+
+/** Programs use no memory unless the cluster knows how much, and a claim about memory would then hold for nothing. */
+function withMemory(template: Template): Template {
+  return {
+    ...template,
+    draft(name, workload) {
+      const draft = template.draft(name, workload)
+      const known = "reached(asked('memory is simulated', ({ topology }) => topology.nodeMemory !== undefined))"
+      const formula = `[\n    ${draft?.formula.replaceAll('\n', '\n  ')},\n    // ${NEEDS_MEMORY}\n    ${known},\n  ]`
+      return draft && { ...draft, formula, note: NEEDS_MEMORY }
+    },
+  }
+}
+
 const fact = (type: string, uid = 'podUid') => `pod.has('${type}', (fact) => fact.${uid})`
 
 const NEVER: readonly Template[] = [
   neverOf('no-restarts', /^(restarts?|restarted)$/, /^containers?$/, 'has a container restarted', [
     "pod.is('restarted', ({ status }) => (status?.containerStatuses ?? []).some((one) => one.restartCount > 0))",
   ]),
-  neverOf('no-oom-kills', /^(oom|oomkills?|oomkilled)$/, /^(kills?|killed|containers?)$/, 'is OOMKilled', [
-    fact('out-of-memory'),
-  ]),
-  neverOf('never-evicted', /^(evicted|evictions?)$/, /^(node|pressure)$/, 'is evicted by its kubelet', [
-    ...['memory', 'disk', 'pids'].map((cause) => fact(`pod-evicted-for-${cause}`)),
-    fact('pod-above-storage-limit'),
-  ]),
+  withMemory(
+    neverOf('no-oom-kills', /^(oom|oomkills?|oomkilled)$/, /^(kills?|killed|containers?)$/, 'is OOMKilled', [
+      fact('out-of-memory'),
+    ]),
+  ),
+  withMemory(
+    neverOf('never-evicted', /^(evicted|evictions?)$/, /^(node|pressure)$/, 'is evicted by its kubelet', [
+      ...['memory', 'disk', 'pids'].map((cause) => fact(`pod-evicted-for-${cause}`)),
+      fact('pod-above-storage-limit'),
+    ]),
+  ),
   neverOf('no-sigkill', /^(sigkill|sigkilled)$/, /^containers?$/, 'gets SIGKILL', [fact('kill-sent')]),
   neverOf('never-unschedulable', /^unschedulable$/, /^$/, 'is ever unschedulable', [fact('pod-unschedulable', 'uid')]),
 ]

@@ -5,6 +5,8 @@ import type { Workload } from './project.ts'
 export interface Draft {
   readonly claim: string
   readonly except?: string
+  /** A sentence for the terminal. */
+  readonly note?: string
   /** Declarations that stand above the property. */
   readonly helpers?: readonly string[]
   /** Code, indented for its place in the property. */

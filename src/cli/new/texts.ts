@@ -5,7 +5,7 @@ import { literal } from './template.ts'
 
 /** The exports of `seatrial` that templates use, in the order of an import. */
 const IMPORTS =
-  'always disturbed forEach implies isPodReady isPodTerminal isReconciled leadsTo never not or Pod property quiet SECOND stable state unless within'.split(
+  'always asked disturbed forEach implies isPodReady isPodTerminal isReconciled leadsTo never not or Pod property quiet reached SECOND stable state unless within'.split(
     ' ',
   )
 

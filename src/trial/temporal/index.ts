@@ -31,7 +31,7 @@ export {
   until,
   within,
 } from './formula.ts'
-export { type CustomObject, type Kind, type KindTypes, nameOfKind, READABLE_KINDS } from './kinds.ts'
+export { type CustomObject, type Kind, nameOfKind, READABLE_KINDS } from './kinds.ts'
 export { PropertyError } from './predicate.ts'
 export { printFormula } from './print.ts'
 export { type PropertyOptions, property } from './property.ts'

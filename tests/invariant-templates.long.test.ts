@@ -3,14 +3,14 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
-import { SECOND } from '../../kernel/index.ts'
-import { loadManifests } from '../../manifests/index.ts'
-import { temporaryFolder } from '../../runner/testing.ts'
-import { standardRegistry } from '../../standard-registry.ts'
-import { type PropertyDefinition, runScenario, type Scenario } from '../../trial/index.ts'
-import { chooseDraft, TEMPLATES } from '../new/choose.ts'
-import type { Workload } from '../new/project.ts'
-import { exportOf, invariantText } from '../new/texts.ts'
+import { chooseDraft, TEMPLATES } from '../src/cli/new/choose.ts'
+import type { Workload } from '../src/cli/new/project.ts'
+import { exportOf, invariantText } from '../src/cli/new/texts.ts'
+import { SECOND } from '../src/kernel/index.ts'
+import { loadManifests } from '../src/manifests/index.ts'
+import { temporaryFolder } from '../src/runner/testing.ts'
+import { standardRegistry } from '../src/standard-registry.ts'
+import { type PropertyDefinition, runScenario, type Scenario } from '../src/trial/index.ts'
 
 const folder = temporaryFolder({})
 afterAll(() => folder.remove())
@@ -38,31 +38,51 @@ function run(properties: readonly PropertyDefinition[], manifests: string, parts
   const registry = standardRegistry()
   for (const property of properties) registry.property(property)
   const { scenario } = loadManifests(manifests)
-  const topology = { ...scenario.topology, nodes: 3 }
+  const topology = { ...scenario.topology, nodes: 3, nodeMemory: {}, nodeDisk: {} }
   return runScenario(
-    { ...scenario, topology, traffic: [], properties: properties.map(({ id }) => id), ...parts },
+    {
+      ...scenario,
+      topology,
+      traffic: [],
+      settleMicros: 90 * SECOND,
+      properties: properties.map(({ id }) => id),
+      ...parts,
+    },
     registry,
   )
 }
 
 const atMicros = 20 * SECOND
 const DRAIN = { workload: [{ id: 'w', kind: 'drain', atMicros, node: 'node-0' }] } as const
+const DRAIN_ALL: Partial<Scenario> = {
+  workload: [0, 1, 2].map((n) => ({ id: `w${n}`, kind: 'drain', atMicros, node: `node-${n}` })),
+}
 const fault = (kind: string, parameters: Scenario['faults'][number]['parameters']) =>
   ({ id: kind, kind, atMicros, durationMicros: 70 * SECOND, parameters }) as const
 const NODE_LOST = { durationMicros: 90 * SECOND, faults: [fault('crash-node', { host: 'node-0' })] }
 const replicas = (count: number) => WEB.replace('replicas: 3', `replicas: ${count}`)
 
+/** A lost node deletes no pod in this time, and restarts its containers when it is back. */
+const IN_A_DRAIN = ['pods-terminate-in-60s', 'no-restarts']
+
 test.each([web, undefined])('all hold and are reached when a node is lost (workload: %o)', async (workload) => {
-  // The replacement of a deleted pod would share a node with another.
-  const names = TEMPLATES.map(({ example }) => example).filter((name) => name !== 'pods-terminate-in-60s')
+  const names = TEMPLATES.map(({ example }) => example).filter((name) => !IN_A_DRAIN.includes(name))
   const properties = await Promise.all(names.map((name) => written(name, workload)))
   const { verdict, violation, error, reached } = run(properties, WEB + (workload ? JOB : ''), NODE_LOST)
   expect(violation?.message ?? error?.message ?? verdict).toBe('passed')
   expect(names.filter((name) => !reached.includes(name))).toEqual(workload ? [] : ['no-job-fails'])
 })
 
-test('pods terminate in time in a drain', async () => {
-  expect(run([await written('pods-terminate-in-60s', web)], WEB, DRAIN).verdict).toBe('passed')
+test.each(IN_A_DRAIN)('%s holds in a drain', async (name) => {
+  expect(run([await written(name, web)], WEB, DRAIN).verdict).toBe('passed')
+})
+
+test('a claim about memory is not judged where memory is not simulated', async () => {
+  const { topology } = loadManifests(WEB).scenario
+  expect(run([await written('no-oom-kills', web)], WEB, { topology })).toMatchObject({
+    verdict: 'vacuous',
+    reached: [],
+  })
 })
 
 test('a workload that the user scales down is excused', async () => {
@@ -80,7 +100,7 @@ test.each<readonly [string, string, Partial<Scenario>]>([
   ['at-least-3-ready', WEB, DRAIN],
   ['pods-spread-evenly', pinned, {}],
   ['one-pod-per-node', replicas(4), {}],
-  ['service-has-endpoints', replicas(1), DRAIN],
+  ['service-has-endpoints', replicas(1), DRAIN_ALL],
   ['ready-in-1s', WEB, {}],
   ['pods-terminate-in-5s', WEB, DRAIN],
   ['no-ready-pod-on-dead-node-for-0s', WEB, NODE_LOST],
@@ -92,11 +112,7 @@ test.each<readonly [string, string, Partial<Scenario>]>([
     withProgram({ diskBytes: 2 ** 26 }),
   ],
   ['no-sigkill', WEB, { ...DRAIN, ...withProgram({ onTerm: 'ignore' }) }],
-  [
-    'never-unschedulable',
-    WEB,
-    { workload: [0, 1, 2].map((n) => ({ id: `w${n}`, kind: 'drain', atMicros, node: `node-${n}` })) },
-  ],
+  ['never-unschedulable', WEB, DRAIN_ALL],
   [
     'no-job-fails',
     JOB.replace('namespace: shop', 'namespace: default').replace('spec:\n', 'spec:\n  activeDeadlineSeconds: 1\n'),
