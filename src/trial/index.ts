@@ -86,7 +86,7 @@ export { Past, type Stop } from './explain/past.ts'
 export { type ObjectVersion, type PropertyChange, type Recording, type RunTrial, record } from './explain/recording.ts'
 export { APPLIED_OBJECTS_ARE_TAKEN } from './run/applied.ts'
 export type { TrialOptions } from './run/execute.ts'
-export { type LiveResult, LiveRun } from './run/live.ts'
+export { type LiveOptions, type LiveResult, LiveRun } from './run/live.ts'
 export {
   type ActivityListener,
   type Branch,
@@ -134,6 +134,7 @@ export {
 export { SCENARIO_SCHEMA } from './scenario/schema.ts'
 export { signatureOf, subjectKind } from './scenario/signature.ts'
 export { nearest, nearestByLastPart, probably, suggest, UserError, type UserErrorParts } from './scenario/user-error.ts'
+export { CLUSTER, violatedObject } from './scenario/violated-object.ts'
 export { ScenarioArbitrary } from './shrink/arbitrary.ts'
 export { compareSize, SHRINK_PASSES, sizeOf } from './shrink/passes.ts'
 export {

@@ -4,6 +4,7 @@
  */
 import { resolve } from 'node:path'
 import { findingById } from '../../check/findings/index.ts'
+import { describeInvariant } from '../../check/invariants/findings.ts'
 import type { CheckOutcome } from '../../check/outcome.ts'
 import type { ManifestSet } from '../../check/reading/manifest.ts'
 import {
@@ -44,7 +45,12 @@ export function writeCheckOutputs(
     release: packageVersion(),
     wallMicros,
     sets: [...outcomes, ...unchecked.map((set) => ({ set, outcome: nothingOf(set) }))],
-    describe: findingById,
+    describe: (id) =>
+      findingById(id) ??
+      describeInvariant(
+        id,
+        outcomes.map(({ outcome }) => outcome),
+      ),
     playground: playgroundAddress(),
     locate: locator(io.folder),
   }

@@ -8,6 +8,7 @@ import { coversObject } from '../scenario/accepted.ts'
 import type { Monitor, PropertyDefinition, Reporter, Violation } from '../scenario/registry.ts'
 import type { FoundViolation, TrialResult } from '../scenario/result.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { violatedObject } from '../scenario/violated-object.ts'
 import { APPLIED_OBJECTS_ARE_TAKEN, watchApplied } from './applied.ts'
 import { withListenersWrapped } from './listening.ts'
 import type { ActivityListener, Watcher } from './play.ts'
@@ -19,6 +20,8 @@ export type PropertyListener = (property: string, state: PropertyState) => void
 export interface MonitorsOptions {
   readonly onActivity?: ActivityListener | undefined
   readonly onProperty?: PropertyListener | undefined
+  /** An object that the API refuses is no violation. Default: false. */
+  readonly ignoresRefusals?: boolean
   /** Properties whose violations are only notes. Default: none. */
   readonly noted?: readonly PropertyDefinition[]
 }
@@ -30,6 +33,7 @@ export class Monitors implements Watcher {
   readonly #notes = new Map<string, FoundViolation>()
   readonly #accepted = new Map<string, FoundViolation>()
   readonly #judges: boolean
+  readonly #ignoresRefusals: boolean
   readonly #monitors: { readonly id: string; readonly monitor: Monitor }[] = []
   readonly #reached = new Set<string>()
   readonly #seen = new Set<string>()
@@ -44,11 +48,12 @@ export class Monitors implements Watcher {
   constructor(
     scenario: Scenario,
     definitions: readonly PropertyDefinition[] | undefined,
-    { onActivity, onProperty, noted = [] }: MonitorsOptions = {},
+    { onActivity, onProperty, noted = [], ignoresRefusals = false }: MonitorsOptions = {},
   ) {
     this.#scenario = scenario
     this.#judges = definitions !== undefined
     this.#definitions = definitions ?? []
+    this.#ignoresRefusals = ignoresRefusals
     this.#noted = noted
     this.#onActivity = onActivity
     this.#onState = onProperty
@@ -67,7 +72,8 @@ export class Monitors implements Watcher {
   watch(cluster: Cluster): void {
     this.#cluster = cluster
     if (!this.#judges) return
-    watchApplied(cluster, (violation) => this.#fail(cluster, { ...violation, property: APPLIED_OBJECTS_ARE_TAKEN }))
+    if (!this.#ignoresRefusals)
+      watchApplied(cluster, (violation) => this.#fail(cluster, { ...violation, property: APPLIED_OBJECTS_ARE_TAKEN }))
     for (const definition of [...this.#definitions, ...this.#noted]) {
       const { id } = definition
       const start = () => definition.monitor(cluster, this.#reporter(cluster, id), this.#scenario)
@@ -120,10 +126,12 @@ export class Monitors implements Watcher {
   }
 
   /** The list for a violation that does not end the trial. */
-  #toleratedIn({ property, subject }: Violation & { readonly property: string }) {
-    if (this.#noted.some(({ id }) => id === property)) return this.#notes
-    const isAccepted = this.#scenario.accepted?.some(
-      (entry) => entry.property === property && coversObject(entry.object, subject),
+  #toleratedIn(violation: Violation & { readonly property: string }) {
+    const { accepted, objects } = this.#scenario
+    if (this.#noted.some(({ id }) => id === violation.property)) return this.#notes
+    const isAccepted = accepted?.some(
+      ({ property, object }) =>
+        property === violation.property && coversObject(object, violatedObject(violation, objects).replace('/', ' ')),
     )
     return isAccepted === true ? this.#accepted : undefined
   }

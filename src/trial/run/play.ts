@@ -147,7 +147,12 @@ class Run {
     const isThrough = this.#active(cluster, { faults, calls, sequence }, end)
     const durationMicros = sequence?.isOver === true ? cluster.kernel.now : this.#scenario.durationMicros
     if (isThrough && calls !== undefined && stopAtMicros >= durationMicros)
-      for (const watcher of this.#watchers) watcher.onOver?.()
+      for (const watcher of this.#watchers) {
+        watcher.onOver?.()
+        if (outside?.endsAtRest !== true) continue
+        watcher.onQuiet?.()
+        watcher.onEnd?.()
+      }
     if (!isThrough || stopAtMicros <= durationMicros || calls !== undefined) return
     faults.healAll()
     cluster.kernel.intervene('stop load', () => cluster.stopLoad())
