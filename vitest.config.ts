@@ -6,14 +6,14 @@
 //
 // Reproductions in .seatrial, and tests of a user's own such as "seatrial new" makes, are run only when they are asked
 // for by name.
-import { configDefaults, defineConfig } from 'vitest/config'
+import { defineConfig } from 'vitest/config'
 import { clockPlugin } from './.ci/checks/clock-plugin.ts'
 import { SlowestFirst } from './.ci/checks/sequencer.ts'
 
 const named = process.argv.filter((word) => /\.test\.[jt]s$/.test(word))
 const reproductions = process.argv.some((word) => word.includes('.seatrial')) ? ['.seatrial/**/*.test.ts'] : []
 
-export default defineConfig(({ mode }) => ({
+export default defineConfig({
   plugins: [clockPlugin],
   test: {
     include: [
@@ -29,18 +29,18 @@ export default defineConfig(({ mode }) => ({
       ...reproductions,
       ...named,
     ],
-    exclude: [...configDefaults.exclude, ...(mode === 'quick' ? ['**/*.long.test.ts'] : [])],
     // By default one core is left alone, which is half of a machine with two.
     maxWorkers: '100%',
     // The simulator has no state of its own between runs: files share its modules, which take two seconds to load.
     isolate: false,
-    // Compiled sources are kept from run to run, outside node_modules, which `npm ci` deletes.
+    // Compiled sources are kept from run to run, outside node_modules, which `npm ci` deletes. Vite's mode is a part of
+    // their key, so quick and long tests use the same mode.
     experimental: { fsModuleCache: true, fsModuleCachePath: '.cache/vitest' },
     globalSetup: ['src/cli/tests/testing-build.ts'],
     setupFiles: ['.ci/checks/clock.ts'],
     sequence: { sequencer: SlowestFirst },
     // Long tests start whole processes and clusters, on machines that may be busy.
-    testTimeout: mode === 'quick' ? 60_000 : 240_000,
+    testTimeout: 240_000,
     hookTimeout: 120_000,
   },
-}))
+})
