@@ -22,11 +22,14 @@ const TREE = {
   'fixtures/sets/web.yaml': '',
   'fixtures/other/web.yaml': '',
   'docs/guide.md': '',
+  'vitest.config.ts': "globalSetup: ['src/cli/setup.ts']",
+  'src/cli/setup.ts': '',
 }
 
 test.each([
   ['src/a/leaf.ts', ['src/b/imports.long.test.ts']],
   ['src/a/shape.ts', []],
+  ['src/cli/setup.ts', []],
   ['fixtures/sets/web.yaml', ['tests/reads.long.test.ts']],
   ['fixtures/other/web.yaml', []],
   ['docs/guide.md', ['tests/url.long.test.ts']],

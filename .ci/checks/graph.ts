@@ -29,7 +29,7 @@ const ENTRIES = [
   'chaos/index.ts',
   'properties/index.ts',
 ]
-/** Every test depends on these. */
+/** Every test depends on these, but not on what they name: the global setup leads to the whole command line. */
 const SETTINGS = ['vitest.config.ts', 'package-lock.json']
 
 export const isLong = (file: string) => file.endsWith('.long.test.ts')
@@ -44,7 +44,7 @@ export function usersOf(files: readonly string[], read: (file: string) => string
   const known = new Set([...files, ...files.flatMap(foldersOf).filter((folder) => DATA.test(folder))])
   const users = new Map<string, Set<string>>()
   const add = (used: string, user: string) => users.set(used, (users.get(used) ?? new Set()).add(user))
-  for (const file of files.filter((one) => CODE.test(one))) {
+  for (const file of files.filter((one) => CODE.test(one) && !SETTINGS.includes(one))) {
     const code = read(file).replaceAll(COMMENT, '').replaceAll(OF_TYPES, '')
     for (const [, text = '', end] of code.matchAll(PATH)) {
       const path = end === '${' ? text.replace(/[^/]*$/, '') : text
