@@ -6,6 +6,7 @@ import { firstDifference, type Micros } from '../kernel/index.ts'
 import {
   type Ablation,
   ablate,
+  asBegun,
   type Certainty,
   type CertaintyOptions,
   findCertainty,
@@ -20,9 +21,10 @@ import {
 } from '../trial/index.ts'
 import { Tally, tallyOf } from './chain/alike.ts'
 import type { ChainLine } from './chain/line.ts'
-import { chainOf } from './chain.ts'
+import { CHAIN_LINES_MAXIMUM, chainOf } from './chain.ts'
 import { phraseOf } from './phrases.ts'
 import type { StoryLine } from './story.ts'
+import { chainOfWrites, ownFindingOf } from './writes/chain.ts'
 
 export interface Differences {
   /** The first event that differs between the runs, and that event in each of them. */
@@ -71,12 +73,18 @@ export function explainFailure(
   const first = counted(scenario)
   const { signature } = first
   if (signature === undefined) return undefined
-  const ablation = ablate(scenario, signature, counted)
-  const failing = record(ablation.scenario, registry, {}, counted)
+  const least = ablate(scenario, signature, counted)
+  const failing = record(least.scenario, registry, {}, counted)
+  const begun = least.needed.map((one) => ({ ...one, item: asBegun(one.item, failing.result) }))
+  const ablation = { ...least, needed: begun.toSorted((a, b) => a.item.atMicros - b.item.atMicros) }
   const neighbour = nearestPassing(ablation.scenario, registry, counted)
   const passing = neighbour === undefined ? undefined : record(neighbour.scenario, registry, {}, counted)
   const needed = ablation.needed.map(({ item }) => item)
-  const chain = chainOf(failing, needed, registry, passing)
+  const finding = ownFindingOf(failing, registry)
+  const chain =
+    finding === undefined
+      ? chainOf(failing, needed, registry, passing)
+      : chainOfWrites(failing, finding, needed, { registry, run: counted }, CHAIN_LINES_MAXIMUM)
   const violatedAtMicros = failing.result.violation?.atMicros ?? failing.result.virtualMicros
   const moments = needed.map(({ atMicros }) => atMicros)
   const certainty =

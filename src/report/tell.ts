@@ -1,10 +1,11 @@
 /**
  * Makes the story of a failure from its whole trace: the chain of causes from the faults and steps to the violation. This costs
- * two runs. The second leaves out the first fault or step, to show what would have happened anyway. For a small scenario, a
- * further sentence says which faults and steps the failure needs.
+ * two runs. The second leaves out the first fault or step, to show what would have happened anyway; for a formula of the
+ * user's it finds the authors of the writes. For a small scenario, a further sentence says which faults and steps the failure needs.
  */
 import {
   ablate,
+  asBegun,
   type Item,
   itemsOf,
   type Recording,
@@ -17,9 +18,10 @@ import {
 } from '../trial/index.ts'
 import { describeItem } from './chain/interventions.ts'
 import { chainOf } from './chain.ts'
-import { counted, listed } from './names.ts'
+import { listed } from './names.ts'
 import { STORY_FACT_TYPES } from './phrases.ts'
 import { openingOf, STORY_LINES_MAXIMUM, type StoryLine, storyOf } from './story.ts'
+import { chainOfWrites, ownFindingOf } from './writes/chain.ts'
 
 export interface Told {
   readonly result: TrialResult
@@ -35,12 +37,15 @@ export function tell(scenario: Scenario, registry: Registry, run: RunTrial): Tol
   const { result } = recording
   if (result.violation === undefined) return { result, story: storyOf(scenario, result, registry) }
   const interventions = effective(recording)
-  const [first] = interventions
-  const other = withoutFirst(scenario, first)
+  const finding = ownFindingOf(recording, registry)
+  const other = finding === undefined ? withoutFirst(scenario, interventions[0]) : undefined
   const passing = other === undefined ? undefined : record(other, registry, {}, run)
   const saw = result.violation.saw
   const room = STORY_LINES_MAXIMUM - 1 - (saw === undefined ? 0 : 1)
-  const chain = chainOf(recording, interventions, registry, passing, room)
+  const chain =
+    finding === undefined
+      ? chainOf(recording, interventions, registry, passing, room)
+      : chainOfWrites(recording, finding, interventions, { registry, run }, room)
   const lines = chain.map(({ atMicros, text, reason }) => ({ atMicros, text: reason === 'so' ? `so ${text}` : text }))
   const seen = saw === undefined ? [] : [{ atMicros: result.violation.atMicros, text: `SAW ${saw}` }]
   return {
@@ -64,9 +69,10 @@ function withoutFirst(scenario: Scenario, first: Item | undefined): Scenario | u
 function effective({ scenario, result }: Recording): readonly Item[] {
   const end = result.violation?.atMicros ?? result.virtualMicros
   const effective = new Set(result.ledger.filter((entry) => entry.bit).map(({ fault }) => fault))
-  const items = itemsOf(scenario).filter(
-    ({ list, id, atMicros }) => atMicros <= end && (list === 'workload' || effective.has(id)),
-  )
+  const items = itemsOf(scenario)
+    .map((item) => asBegun(item, result))
+    .filter(({ list, id, atMicros }) => atMicros <= end && (list === 'workload' || effective.has(id)))
+    .toSorted((a, b) => a.atMicros - b.atMicros)
   return items.slice(-Math.floor(STORY_LINES_MAXIMUM / 2))
 }
 
@@ -80,5 +86,5 @@ export function whyOf(scenario: Scenario, signature: string, registry: Registry,
   const texts = needed.map(({ item }) => `"${describeItem(item, scenario, registry)}"`)
   if (needed.length === 1) return `it needs ${texts[0]}, and nothing else`
   const alone = needed.filter(({ failsAlone }) => failsAlone).length
-  return `it needs ${listed(texts)}${alone === 0 ? `: none of the ${counted(needed.length, 'cause')} can be left out` : ''}`
+  return `it needs ${listed(texts)}${alone === 0 ? `: ${needed.length === 2 ? 'neither' : 'none of them'} can be left out` : ''}`
 }

@@ -1,14 +1,31 @@
 /** The messages between workers and their parent. Plain data, since they cross threads and processes. */
+
+import type { Project } from '../check/fuzz/project.ts'
+import type { JudgedRun } from '../check/invariants/judge-run.ts'
+import type { ShrunkViolation } from '../check/invariants/shrink.ts'
 import type { Observed, ObserveOptions } from '../check/observe/observe.ts'
 import type { KubeObject } from '../objects/index.ts'
 import type { Explanation, ExportFormat, LifeLine, ObjectName, StoryLine } from '../report/index.ts'
 import type { PageRecording, PageRecordingRequest } from '../report/page/record.ts'
 import type { Scenario, TrialId, TrialResult } from '../trial/index.ts'
+import type { SelectionFlags } from './selection.ts'
 
 /** The sources of a worker's registry, besides the built-in ones. */
 export interface WorkerSetup {
-  /** A user's own properties: path of a module. */
-  readonly propertiesFile?: string
+  /** Paths of the user's own modules. */
+  readonly propertiesFiles?: readonly string[]
+  /** The choice of properties in a campaign. Default: scenarios are checked for those that they name. */
+  readonly selection?: SelectionFlags
+  readonly manifests?: ManifestsSetup
+}
+
+/** The suites that are made of the user's manifests. */
+export interface ManifestsSetup {
+  /** By the id of its suite. */
+  readonly projects: Readonly<Record<string, Project>>
+  /** The words of `--operations` and `--faults`. */
+  readonly operations?: readonly string[] | undefined
+  readonly faults?: readonly string[] | undefined
 }
 
 export interface TrialsJob {
@@ -75,13 +92,35 @@ export interface ObserveJob {
   readonly options: ObserveOptions
 }
 
+/** Judges the own invariants that a run of `check` names, and goes on after a violation. */
+export interface InvariantsJob {
+  readonly kind: 'invariants'
+  readonly scenario: Scenario
+}
+
+/** Shrinks a run of `check` that violates an own invariant, and makes its story. */
+export interface ShrinkViolationJob {
+  readonly kind: 'shrink-violation'
+  readonly scenario: Scenario
+  readonly maximumExecutions: number
+}
+
 /** Records a trial for an HTML page, and beside it one that passes. */
 export interface RecordJob {
   readonly kind: 'record'
   readonly request: PageRecordingRequest
 }
 
-export type Job = HelloJob | TrialsJob | ScenarioJob | ShrinkJob | ExplainJob | ObserveJob | RecordJob
+export type Job =
+  | HelloJob
+  | TrialsJob
+  | ScenarioJob
+  | ShrinkJob
+  | ExplainJob
+  | ObserveJob
+  | InvariantsJob
+  | ShrinkViolationJob
+  | RecordJob
 
 export interface TrialNews {
   readonly kind: 'trial'
@@ -145,6 +184,8 @@ export interface Answers {
   readonly shrink: ShrinkAnswer
   readonly explain: ExplainAnswer
   readonly observe: Observed
+  readonly invariants: JudgedRun
+  readonly 'shrink-violation': ShrunkViolation
   readonly record: PageRecording
 }
 

@@ -53,6 +53,14 @@ export interface TrialOptions {
 const MAXIMUM_STEPS_BASE = 1_000_000
 const MAXIMUM_STEPS_PER_NODE = 100_000
 
+/** A user's manifests may have any number of pods, and their trials last as long as the steps need. */
+const MAXIMUM_STEPS_PER_OBJECT = 300_000
+
+function maximumStepsOf({ topology, manifests, objects }: Scenario): number {
+  const forObjects = manifests === undefined ? 0 : MAXIMUM_STEPS_PER_OBJECT * objects.length
+  return MAXIMUM_STEPS_BASE + MAXIMUM_STEPS_PER_NODE * topology.nodes + forObjects
+}
+
 /** Runs a scenario. Never throws for what happens inside the trial: that is the verdict `error`. */
 export function executeScenario(
   scenario: Scenario,
@@ -75,6 +83,7 @@ class Trial {
   readonly #given: Scenario
   readonly #options: TrialOptions
   readonly #facts: TimedFact[] = []
+  readonly #stepsBeganAt: Record<string, Micros> = {}
   readonly #monitors: Monitors
   readonly #play: (watchers: readonly Watcher[]) => Played
   #error: TrialError | undefined
@@ -83,9 +92,10 @@ class Trial {
     const scenario = withKinds(given)
     this.#given = given
     this.#options = options
-    const { maximumSteps = MAXIMUM_STEPS_BASE + MAXIMUM_STEPS_PER_NODE * scenario.topology.nodes } = options
+    const { maximumSteps = maximumStepsOf(scenario) } = options
     const properties = options.goesOn === true ? undefined : registry.propertiesFor(scenario.properties)
-    this.#monitors = new Monitors(scenario, properties, options)
+    const noted = scenario.notes === true ? registry.propertiesFor([]).filter((one) => !properties?.includes(one)) : []
+    this.#monitors = new Monitors(scenario, properties, { ...options, noted })
     this.#play = (watchers) => play(scenario, registry, createCluster, watchers, { ...options, maximumSteps })
   }
 
@@ -104,6 +114,10 @@ class Trial {
   }
 
   #keepFacts({ kernel }: Cluster): void {
+    if (this.#given.sequence !== undefined)
+      kernel.subscribe('step-started', ({ id }) => {
+        this.#stepsBeganAt[id] = kernel.now
+      })
     for (const type of this.#options.factTypes ?? [])
       kernel.subscribe(type as FactType, (fact) => this.#facts.push({ atMicros: kernel.now, fact }))
   }
@@ -152,12 +166,14 @@ class Trial {
       verdict,
       scenarioId: scenarioIdOf(this.#given),
       ...(violation === undefined || verdict !== 'failed' ? {} : { violation }),
+      ...this.#monitors.tolerated(),
       ...(signature === undefined ? {} : { signature }),
       ...(error === undefined ? {} : { error }),
       traceHash: cluster?.kernel.fingerprint() ?? '0000000000000000',
       virtualMicros: cluster?.kernel.now ?? 0,
       steps: cluster?.kernel.steps ?? 0,
       ledger,
+      ...(this.#given.sequence === undefined ? {} : { stepsBeganAt: this.#stepsBeganAt }),
       reached,
       ...(met.length === 0 ? {} : { met }),
       seen,

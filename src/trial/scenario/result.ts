@@ -52,6 +52,10 @@ export interface TrialResult {
   readonly scenarioId: string
   /** Present when the verdict is `failed`. */
   readonly violation?: FoundViolation
+  /** The first violation of each property that the scenario accepts. */
+  readonly accepted?: readonly FoundViolation[]
+  /** The first violation of each property that the scenario checks only for notes. */
+  readonly notes?: readonly FoundViolation[]
   /** Two failures with one signature count as the same. Present when the verdict is `failed` or `error`. */
   readonly signature?: string
   /** Present when the verdict is `error`, `exhausted` or `diverged`. */
@@ -62,6 +66,8 @@ export interface TrialResult {
   /** Events that the kernel carried out. */
   readonly steps: number
   readonly ledger: readonly LedgerEntry[]
+  /** In a scenario with `sequence`: the moment at which each step began, by its id. */
+  readonly stepsBeganAt?: Readonly<Record<string, Micros>>
   /** Properties whose trigger was met. */
   readonly reached: readonly string[]
   /** For properties made of formulas: which of their triggers came up. */
