@@ -42,6 +42,12 @@ export async function huntCommand(io: Io, which: string, flags: HuntFlags): Prom
   const first = flags.seed === undefined ? 1 : parseSeed(flags.seed)
   const seeds = flags.seeds === undefined ? 1 : parseCount(flags.seeds, '--seeds')
   const trials = flags.trials === undefined ? DEFAULT_TRIALS : parseCount(flags.trials, '--trials')
+  if (flags.test !== undefined && (flags.story === false || which === 'all'))
+    throw new UserError({
+      what: 'a test is written only with a story',
+      where: '--test',
+      mend: 'hunt one defect, without --no-story',
+    })
   const session = await openSession(io, flags)
   let stopped = false
   const rows: string[][] = []

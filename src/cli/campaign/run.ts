@@ -67,14 +67,14 @@ export async function runCommand(io: Io, words: readonly string[], flags: RunFla
 /** Flags that only trials have. */
 const OF_TRIALS = [
   ...['trials', 'defects', 'junit', 'sarif', 'summary', 'html', 'only', 'except', 'properties', 'strict', 'test'],
-  ...['operations', 'faults', 'values', 'cluster', 'top', 'kubernetes', 'proxyMode', 'verbose', 'coverage'],
+  ...['operations', 'faults', 'values', 'cluster', 'top', 'kubernetes', 'proxyMode', 'verbose', 'coverage', 'github'],
 ] as const
 
 /** True for `run large`, which compares runs and is no suite. @throws UserError if it is mixed with suites or their flags */
 function isLarge(suites: readonly string[], flags: RunFlags): boolean {
   if (!suites.includes('large')) return false
   const name = OF_TRIALS.find((one) => flags[one] !== undefined) ?? (flags.shrink === false ? 'no-shrink' : undefined)
-  const flag = name === 'proxyMode' ? 'proxy-mode' : name
+  const flag = name === 'proxyMode' ? 'proxy-mode' : name === 'github' && flags.github === false ? 'no-github' : name
   const other = suites.find((suite) => suite !== 'large') ?? (flag && `--${flag}`)
   if (other === undefined) return true
   throw new UserError({ what: '"large" compares runs, and judges no trials', where: other, mend: 'leave it out' })

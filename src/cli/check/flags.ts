@@ -39,7 +39,13 @@ export interface TrialOptions {
 }
 
 /** @throws UserError */
-export function trialOptions({ seed, trials, occasions, from }: CheckFlags): TrialOptions {
+export function trialOptions({ seed, trials, occasions, from, fix, advice }: CheckFlags): TrialOptions {
+  if (fix === true && advice === false)
+    throw new UserError({
+      what: '--no-advice looks for no fix to write',
+      where: '--fix',
+      mend: 'leave out one of them',
+    })
   return {
     seed: seed === undefined ? 1 : parseSeed(seed),
     ...(trials === undefined ? {} : { trials: parseCount(trials, '--trials') }),

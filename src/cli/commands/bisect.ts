@@ -1,6 +1,6 @@
 /** Declares `seatrial bisect`. */
 import type { Command } from 'commander'
-import type { Act } from './shared.ts'
+import { type Act, repeated } from './shared.ts'
 
 export function addBisect(program: Command, act: Act): void {
   program
@@ -14,7 +14,7 @@ export function addBisect(program: Command, act: Act): void {
       'prepares a commit; default: npm ci, if its packages differ from those of the last one',
     )
     .option('--run <command>', 'replays {scenario} and ends with 0 or 1; default: seatrial replay of that commit')
-    .option('--properties <file>', 'a module of your own, by its path in the repository')
+    .option('--properties <file>', 'a module of your own, by its path in the repository; may be repeated', repeated)
     .option('--timeout <time>', 'for each build and each replay; default 10m')
     .option('--json', 'a JSON line for each commit that was tried, and one for the result')
     .action(act(async () => (await import('../scenario/bisect.ts')).bisectCommand))

@@ -224,7 +224,7 @@ async function unlessUnready(
 
 function remarksOn(files: ProjectFiles, samples: readonly SampleOutcome[]): readonly string[] {
   const used = new Set(samples.flatMap(({ used: own }) => [...own]))
-  return unusedRights(files, used).map((role) => `rights to write that no run has used, of ${role}`)
+  return unusedRights(files, used).map((role) => `write permissions that no run has used, of ${role}`)
 }
 
 /** @throws UserError if no earlier finding has the hash */

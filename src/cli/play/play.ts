@@ -37,7 +37,7 @@ const OPENERS: Partial<Record<NodeJS.Platform, readonly [string, ...string[]]>> 
 
 function openBrowser(io: Io, address: string): void {
   const [program, ...words] = OPENERS[process.platform] ?? ['xdg-open']
-  const child = spawn(program, [...words, address], { detached: true, stdio: 'ignore' })
+  const child = spawn(program, [...words, address], { detached: true, stdio: 'ignore', env: io.environment })
   child.on('error', () => io.err(`note: ${program} is not there to open a browser; open the address yourself\n`))
   child.unref()
 }

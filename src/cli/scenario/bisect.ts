@@ -21,7 +21,7 @@ export interface BisectFlags {
   readonly bad?: string
   readonly build?: string
   readonly run?: string
-  readonly properties?: string
+  readonly properties?: readonly string[]
   readonly timeout?: string
   readonly json?: boolean
 }
@@ -47,7 +47,7 @@ interface Question {
   readonly build: string | undefined
   readonly run: string | undefined
   /** Relative to `place`. */
-  readonly properties: string | undefined
+  readonly properties: readonly string[]
   readonly timeoutMillis: number
   /** The list of packages that are installed now. */
   installed?: string
@@ -60,6 +60,12 @@ export function bisectCommand(io: Io, what: string, flags: BisectFlags): number 
   const text = readText(scenario)
   parseScenario(text, what)
   const timeoutMillis = flags.timeout === undefined ? TIMEOUT_MILLIS : parseBudget(flags.timeout, '--timeout') / 1_000
+  if (flags.run !== undefined && flags.properties !== undefined)
+    throw new UserError({
+      what: 'the command of --run loads its own modules',
+      where: '--properties',
+      mend: 'put the flag into that command',
+    })
   headCommit(io.folder, 'seatrial bisect')
   const root = git(io.folder, 'rev-parse', '--show-toplevel')
   const here = git(io.folder, 'rev-parse', '--show-prefix')
@@ -79,7 +85,7 @@ export function bisectCommand(io: Io, what: string, flags: BisectFlags): number 
       // The operator is compiled when it is tried.
       build: flags.build ?? (again === undefined ? undefined : 'exit 0'),
       run: flags.run ?? again,
-      properties: flags.properties === undefined ? undefined : moduleFrom(root, here, place, flags.properties),
+      properties: (flags.properties ?? []).map((file) => moduleFrom(root, here, place, file)),
     }
     return search(question, flags, root, line, good)
   } finally {
@@ -206,7 +212,7 @@ function tryCommit(question: Question, commit: string): Judgement {
   const built = shell(buildOf(question), folder, timeoutMillis)
   if (built.status !== 0) delete question.installed
   if (built.status !== 0) return { judgement: 'skipped', because: `it cannot be built (${lastWords(built)})` }
-  const own = question.properties === undefined ? '' : ` --properties ${quoted(question.properties)}`
+  const own = question.properties.map((file) => ` --properties ${quoted(file)}`).join('')
   const program = existsSync(join(folder, 'bin/seatrial.mjs')) ? 'node bin/seatrial.mjs' : 'npx --no-install seatrial'
   const command = question.run ?? `${program} replay --json${own} {scenario}`
   const replayed = shell(command.replaceAll('{scenario}', quoted(scenario)), folder, timeoutMillis)

@@ -32,6 +32,7 @@ const EXPECTED_EXECUTIONS = 250
 export async function explainCommand(io: Io, what: string, flags: ExplainFlags): Promise<number> {
   const entry = findingById(what) ?? operatorFindingById(what)
   if (entry !== undefined) {
+    refuseFlagsOfScenarios(flags)
     io.out(
       flags.json === true
         ? `${JSON.stringify({ type: 'catalogue', ...textsOf(entry) })}\n`
@@ -96,4 +97,16 @@ export async function explainCommand(io: Io, what: string, flags: ExplainFlags):
   } finally {
     await session.close()
   }
+}
+
+/** The text of a finding needs no run, so only `--json` has an effect. @throws UserError */
+function refuseFlagsOfScenarios({ json: _, certainty, ...others }: ExplainFlags): void {
+  const [name] = certainty === false ? ['no-certainty'] : Object.keys(others)
+  if (name === undefined) return
+  const where = `--${name.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)}`
+  throw new UserError({
+    what: 'the meaning of a finding is a fixed text',
+    where,
+    mend: 'leave it out, or name a scenario',
+  })
 }

@@ -48,7 +48,7 @@ function clusterIn(dir: string, io: Io, port: string | undefined): Control {
   const ports = running.map((one) => one.port).join(', ')
   throw new UserError({
     what: first === undefined ? 'no cluster is running' : 'several clusters are running',
-    where: relative(io.folder, dir) || '.',
+    where: port === undefined ? relative(io.folder, dir) || '.' : `--port ${port}`,
     mend:
       running.length > 0
         ? `name the port: --port ${ports}`

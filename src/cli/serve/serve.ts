@@ -165,14 +165,7 @@ async function scenarioOf(io: Io, what: readonly string[], flags: ServeFlags, re
   if (first !== undefined && others.length === 0 && isScenarioFile(io, first)) {
     const kept = readScenarioFile(io, first)
     if (kept !== undefined) {
-      const unusable =
-        flags.nodes !== undefined ? '--nodes' : flags.kubernetes !== undefined ? '--kubernetes' : undefined
-      if (unusable !== undefined)
-        throw new UserError({
-          what: 'a scenario file has its own cluster',
-          where: unusable,
-          mend: 'leave the flag out',
-        })
+      refuseClusterFlags(flags)
       assertRunnable(kept.scenario, registry, first)
       return served(kept.scenario, registry, options)
     }
@@ -192,6 +185,20 @@ async function scenarioOf(io: Io, what: readonly string[], flags: ServeFlags, re
     throw new UserError({ what: why, where: `${file}:${line}`, ...(mend === undefined ? {} : { mend }) })
   }
   return scenarioOfSets(sets, settings, registry, options)
+}
+
+/** With a scenario file, `--seed` draws only the faults of `--faults`. @throws UserError */
+function refuseClusterFlags({ nodes, kubernetes, seed, faults }: ServeFlags): void {
+  const [name] =
+    Object.entries({ nodes, kubernetes, seed: faults === true ? undefined : seed }).find(
+      ([, value]) => value !== undefined,
+    ) ?? []
+  if (name === undefined) return
+  throw new UserError({
+    what: 'a scenario file has its own cluster and seed',
+    where: `--${name}`,
+    mend: 'leave it out',
+  })
 }
 
 function isScenarioFile(io: Io, path: string): boolean {

@@ -103,7 +103,8 @@ const SHORTER: Readonly<Record<string, readonly string[]>> = {
 
 function quickened({ words }: ShownCommand): string[] {
   const [command = ''] = words
-  const shorter = words.includes('--resume') ? [] : (SHORTER[command] ?? [])
+  const usual = words.includes('--resume') ? [] : (SHORTER[command] ?? [])
+  const shorter = usual.filter((word) => word !== '--no-advice' || !words.includes('--fix'))
   const own = words.filter((word, index) => !shorter.includes(word) && !shorter.includes(words[index - 1] ?? ''))
   const scenario = `.seatrial/corpus/${entry}.scenario.json`
   return [...own, ...shorter].map((word) =>

@@ -175,7 +175,7 @@ test('what examples import is exported', async () => {
 
 test('the example of a controller is the one that is tested', () => {
   const tested = readFileSync('tests/own-controller.test.ts', 'utf8').replace("'../src/index.ts'", "'seatrial'")
-  expect(BLOCKS.find(({ file }) => file === 'docs/controllers.md')?.text).toBe(tested)
+  expect(BLOCKS.findLast(({ file }) => file === 'docs/operators.md')?.text).toBe(tested)
 })
 
 test('blocks of YAML can be read, and the one of seatrial.yaml has all that may stand there', () => {

@@ -29,7 +29,8 @@ function commands(): ReadonlyMap<string, readonly Option[]> {
 
 const COMMANDS = commands()
 const commandOf = ({ words }: Form) => [...COMMANDS.keys()].find((name) => `${words} `.startsWith(`${name} `)) ?? ''
-const flagOf = (words: string) => words.split(' ')[0] ?? ''
+const flagsShownBy = ({ runs = [] }: Form) =>
+  runs.flatMap(({ flags }) => Object.keys(flags).map((words) => words.split(' ')[0]))
 
 const built = builtBefore(beforeAll)
 let project: Project
@@ -40,8 +41,9 @@ beforeAll(() => {
 afterAll(() => project.remove())
 
 function onInterrupt(interrupt: () => void): () => void {
-  interrupt()
-  return () => {}
+  // The delay lets the command hear of a program that it could not start.
+  const timer = setTimeout(interrupt, 100)
+  return () => clearTimeout(timer)
 }
 
 async function seen(
@@ -86,15 +88,16 @@ test('every command has a form', () => {
 
 for (const form of FORMS)
   test.skipIf(form.isSkipped)(`${form.words}: every flag has an effect, or is refused`, async () => {
-    const { runs = [], testedIn = {}, prepare } = form
+    const { runs = [], testedIn = {}, except = [], isPartial, prepare } = form
     await prepare?.(project)
     const ignored = await withoutEffect(form, runs)
-    const shown = runs.flatMap(({ flags }) => Object.keys(flags).map(flagOf))
-    for (const { long: flag = '', required, optional } of COMMANDS.get(commandOf(form)) ?? []) {
+    const ofOthers = FORMS.filter((other) => commandOf(other) === commandOf(form)).flatMap(flagsShownBy)
+    const shown = [...flagsShownBy(form), ...except.filter((flag) => ofOthers.includes(flag))]
+    for (const { long: flag = '', required, optional } of (isPartial ? [] : COMMANDS.get(commandOf(form))) ?? []) {
       if (shown.includes(flag)) continue
       const file = testedIn[flag]
       if (file !== undefined) {
-        if (!readFileSync(file, 'utf8').includes(`'${flag}'`)) ignored.push(`${flag} is not in ${file}`)
+        if (!readFileSync(file, 'utf8').includes(flag)) ignored.push(`${flag} is not in ${file}`)
         continue
       }
       const { status, err } = await seen(form, [required || optional ? `${flag} ${SENSELESS}` : flag])

@@ -3,7 +3,7 @@
  * senseless value needs no entry. Any other goes into a run of each form that takes it, with a sign of its effect.
  */
 import { execFileSync, spawnSync } from 'node:child_process'
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Ran } from './testing.ts'
 import { invariantModule, type Project } from './testing-project.ts'
@@ -33,6 +33,10 @@ export interface Form {
   readonly runs?: readonly Run[]
   /** Flags whose effect needs much preparation, each with the file of tests that shows it. */
   readonly testedIn?: Readonly<Record<string, string>>
+  /** Flags that another form of the command shows. */
+  readonly except?: readonly string[]
+  /** The form has only the flags of its runs, for the `except` of another form. */
+  readonly isPartial?: true
   /** The command runs until it is interrupted. */
   readonly isInterrupted?: true
   readonly isSkipped?: boolean
@@ -46,8 +50,11 @@ const SCENARIO = 'kept/corpus/one.scenario.json'
 
 export const FILES: Readonly<Record<string, string>> = {
   'k8s/web.yaml': WEB,
-  'bare/web.yaml': readFileSync('fixtures/manifests/web-without-prestop.yaml', 'utf8'),
-  'bare/seatrial.yaml': 'version: 1\n',
+  'bare/web.yaml': readFileSync('fixtures/manifests/web-without-prestop.yaml', 'utf8').replace(
+    'replicas: 3',
+    'replicas: 1',
+  ),
+  'old/web.yaml': WEB,
   'false.js': invariantModule('no-pods', NO_PODS),
   'idle.js': invariantModule('no-jobs', "s.forEach('jobs', (job) => s.never(job.created))"),
   'six.js': `import * as s from 'seatrial'\nexport const six = [${SIX.join(', ')}]`,
@@ -81,13 +88,13 @@ function campaign(command: string, what: string, testedIn: Form['testedIn'] = {}
     words: `${command} ${what} --trials 1 --seed 1 --workers 1`,
     runs: [
       {
-        flags: { '--strict': fails, '--verbose': prints(/REACHED IN/) },
+        flags: { '--strict': fails, '--verbose': prints(/was never triggered/) },
         also: ['--properties idle.js', `--dir ${name}-idle`],
       },
       {
         flags: {
           ...NO_GITHUB,
-          '--no-shrink': prints(/not shrunk/),
+          '--no-shrink': prints(/\(1 trial\)$/m),
           '--test': prints(/test: /),
           '--coverage': prints(/STRUCK/),
         },
@@ -101,12 +108,13 @@ function campaign(command: string, what: string, testedIn: Form['testedIn'] = {}
   }
 }
 
-/** Leaves a shrunk failure of `false.js` at `SCENARIO`, and the journal of a campaign. */
+/** Leaves a failure of `false.js` at `SCENARIO`, whose manifests have changed since. */
 async function keepFailure({ path, seatrial }: Project): Promise<void> {
   if (existsSync(join(path, SCENARIO))) return
-  await seatrial(...`fuzz termination --trials 1 --seed 1 --workers 1 ${FALSE} --dir kept`.split(' '))
+  await seatrial(...`run old --trials 1 --workers 1 ${FALSE} --dir kept`.split(' '))
   const [entry = ''] = readdirSync(join(path, 'kept/corpus'))
   await seatrial('corpus', 'tell', entry.replace('.scenario.json', ''), 'kept', '--name', 'one', '--dir', 'kept')
+  writeFileSync(join(path, 'old/web.yaml'), WEB.replace('replicas: 3', 'replicas: 2'))
 }
 
 function commitTwice({ path }: Project): void {
@@ -119,8 +127,16 @@ function commitTwice({ path }: Project): void {
 }
 
 const TESTS = 'src/cli/tests'
-const OF_FUZZ = { '--resume': `${TESTS}/keeping.long.test.ts`, '--checks': `${TESTS}/check.long.test.ts` }
-const NAMES_ENTRY = prints(/\bone\b/)
+const OF_FUZZ = { '--resume': `${TESTS}/keeping.long.test.ts`, '--checks': `${TESTS}/trials.long.test.ts` }
+const AS_KEPT: Effects = { '--as-kept': lacks(/today's manifests/) }
+const OF_REPLAY: Effects = {
+  '--twice': prints(/both runs are equal/),
+  '--trace': ({ out }) => out.split('\n').length > 100,
+  '--svg a.svg': prints(/picture.*a\.svg/),
+}
+const ALL: Effects = { '--all': prints(/^6\. .*\n +cluster: /m) }
+const SIX_FALSE = ['--properties six.js']
+const succeeds = ({ status }: Seen) => status === 0
 
 export const FORMS: readonly Form[] = [
   campaign('run', 'termination'),
@@ -128,80 +144,91 @@ export const FORMS: readonly Form[] = [
   campaign('fuzz', 'termination', OF_FUZZ),
   campaign('fuzz', 'k8s', OF_FUZZ),
   {
-    words: 'run large --nodes 2 --workers 1',
-    runs: [{ flags: {} }, { flags: { ...JSON_LINES, ...files('large', 'dir') } }],
+    words: 'run large --nodes 1 --workers 1',
+    runs: [{ flags: {}, also: ['--seed none'] }, { flags: { ...JSON_LINES, ...files('large', 'dir') } }],
   },
   {
     words: 'check k8s --occasions comes-up --workers 1',
     runs: [
       { flags: { '--strict': fails }, also: ['--properties idle.js'] },
       { flags: {}, also: ['--properties idle.js'] },
-      {
-        flags: { ...NO_GITHUB, '--all': prints(/^6\. .*\n +cluster: /m) },
-        also: ['--properties six.js'],
-        environment: IN_ACTIONS,
-      },
+      { flags: { ...NO_GITHUB, ...ALL }, also: SIX_FALSE, environment: IN_ACTIONS },
+      { flags: {}, also: SIX_FALSE },
       { flags: { ...reports('check'), ...files('check', 'gitlab') }, also: [FALSE] },
     ],
-    testedIn: {
-      '--fix': `${TESTS}/check.long.test.ts`,
-      '--no-advice': `${TESTS}/check.long.test.ts`,
-      '--accept-all': `${TESTS}/check-invariants.long.test.ts`,
-    },
+    testedIn: { '--accept-all': `${TESTS}/check-invariants.long.test.ts` },
+    except: ['--fix', '--no-advice'],
+  },
+  {
+    words: 'check bare --occasions rollout --trials 1 --workers 1',
+    runs: [{ flags: { '--no-advice': lacks(/FIX: /) } }, { flags: { '--fix': has('bare/web.yaml', /preStop:/) } }],
+    isPartial: true,
   },
   {
     words: `replay ${SCENARIO} ${FALSE}`,
     prepare: keepFailure,
     runs: [
-      { flags: { '--twice': prints(/both runs are equal/), '--trace': ({ out }) => out.split('\n').length > 100 } },
-      { flags: { ...JSON_LINES, ...files('replay', 'html'), '--test replay.test.ts': writes('replay.test.ts') } },
-      { flags: { '--dir replayed': writes('replayed') }, also: ['--test'] },
+      { flags: { ...OF_REPLAY, ...AS_KEPT } },
+      {
+        flags: {
+          ...JSON_LINES,
+          ...files('replay', 'html'),
+          '--dir replayed': writes('replayed'),
+          '--test': prints(/test: /),
+        },
+      },
     ],
-    testedIn: { '--svg': `${TESTS}/trials.long.test.ts` },
   },
   {
     words: `replay termination --seed 1 --trials 1 --workers 1 ${FALSE}`,
     runs: [
-      { flags: { '--twice': prints(/both runs are equal/), '--trace': ({ out }) => out.split('\n').length > 100 } },
+      { flags: OF_REPLAY },
       {
         flags: {
           ...JSON_LINES,
           ...files('seed', 'html'),
           '--dir seeded': writes('seeded'),
-          '--test': prints(/\.test\.ts/),
+          '--test': prints(/test: /),
         },
       },
     ],
-    testedIn: { '--svg': `${TESTS}/trials.long.test.ts` },
   },
   {
-    words: `explain one ${FALSE} --dir kept`,
+    words: `explain ${SCENARIO} ${FALSE}`,
     prepare: keepFailure,
     runs: [
-      { flags: { '--no-certainty': lacks(/certain/i) } },
+      { flags: { '--no-certainty': lacks(/certain/i), ...AS_KEPT } },
       { flags: { ...JSON_LINES, ...files('explain', 'html') }, also: ['--branches 1'] },
     ],
+    except: ['--dir'],
+  },
+  {
+    words: `explain one ${FALSE} --no-certainty`,
+    prepare: keepFailure,
+    runs: [{ flags: {} }, { flags: { '--dir kept': fails } }],
+    isPartial: true,
   },
   { words: 'explain only-one-pod', runs: [{ flags: {} }, { flags: JSON_LINES }] },
   {
-    words: 'hunt kubelet-prestop-time-not-deducted --workers 1',
+    words: 'hunt etcd-compaction-revision-goes-back --workers 1',
     runs: [
       { flags: { '--no-story': lacks(/BROKEN/) } },
       { flags: { ...JSON_LINES, ...files('hunt', 'dir'), '--test': prints(/test: /) } },
     ],
   },
   {
-    words: 'demo --workers 1 --budget 1s',
-    runs: [{ flags: { '--test': prints(/npx vitest run/) } }, { flags: { ...JSON_LINES, ...files('demo', 'dir') } }],
+    words: 'demo --workers 1 --budget 1s --defect etcd-compaction-revision-goes-back',
+    runs: [
+      { flags: {}, also: ['--budget none'] },
+      { flags: { ...JSON_LINES, ...files('demo', 'dir'), '--test': prints(/\.test\.ts/) } },
+    ],
   },
   {
     words: 'serve k8s --speed 1000',
     rest: ['--', process.execPath, '-e', ''],
     runs: [
       { flags: {} },
-      {
-        flags: { ...files('serve', 'record', 'html', 'dir'), '--faults': has('serve.record', /"etcdMembers":3/) },
-      },
+      { flags: { ...files('serve', 'record', 'html', 'dir'), '--faults': has('serve.record', /"etcdMembers":3/) } },
     ],
   },
   {
@@ -209,37 +236,39 @@ export const FORMS: readonly Form[] = [
     rest: ['--', process.execPath, '-e', ''],
     prepare: keepFailure,
     runs: [{ flags: {} }, { flags: files('served', 'record', 'html', 'dir') }],
-    testedIn: { '--faults': `${TESTS}/testing-flags.ts` },
+    except: ['--faults'],
   },
   { words: 'fault lost-node node=node-1' },
   {
-    words: 'operator websites --budget 1s --workers 1 --dir operator.dir',
+    words: 'operator websites --budget 1s --workers 1',
     isSkipped: spawnSync('go', ['version']).status !== 0,
     runs: [
-      {
-        flags: { ...NO_GITHUB, '--all': prints(/^6\. .*\n +cluster: /m) },
-        also: ['--properties six.js'],
-        environment: IN_ACTIONS,
-      },
-      { flags: { ...reports('operated') }, also: ['--properties six.js'] },
+      { flags: { ...NO_GITHUB, ...ALL }, also: SIX_FALSE, environment: IN_ACTIONS },
+      { flags: reports('operator'), also: SIX_FALSE },
+      { flags: {}, also: SIX_FALSE },
     ],
   },
-  { words: 'play k8s', isInterrupted: true, testedIn: { '--open': 'src/cli/play/play.long.test.ts' } },
+  {
+    words: 'play k8s',
+    isInterrupted: true,
+    // Without a PATH there is no program to open a browser with, and the command says so.
+    runs: [{ flags: {} }, { flags: { '--open': prints(/to open a browser/) }, environment: { PATH: '' } }],
+  },
   { words: 'list properties', runs: [{ flags: { '--verbose': prints(/except /) } }, { flags: JSON_LINES }] },
   {
     words: 'new invariant two-zones',
-    runs: [{ flags: {} }, { flags: { ...JSON_LINES, ...files('new', 'dir') } }],
+    runs: [{ flags: {}, also: ['--dir first'] }, { flags: { ...JSON_LINES, ...files('new', 'dir') } }],
   },
   {
-    words: 'coverage --dir kept',
-    prepare: keepFailure,
+    words: 'coverage --dir covered',
+    prepare: ({ seatrial }) => seatrial(...'fuzz termination --trials 1 --seed 1 --workers 1 --dir covered'.split(' ')),
     runs: [{ flags: { '--coverage': prints(/STRUCK/) } }, { flags: JSON_LINES }],
   },
   { words: 'triage kept', prepare: keepFailure, runs: [{ flags: {} }, { flags: JSON_LINES }] },
   {
     words: 'corpus list',
     prepare: keepFailure,
-    runs: [{ flags: {} }, { flags: { ...JSON_LINES, '--dir kept': NAMES_ENTRY } }],
+    runs: [{ flags: {} }, { flags: { ...JSON_LINES, '--dir kept': prints(/"id":"one"/) } }],
   },
   {
     words: 'corpus merge kept',
@@ -260,17 +289,17 @@ export const FORMS: readonly Form[] = [
     prepare: keepFailure,
     runs: [
       { flags: {} },
-      { flags: { ...JSON_LINES, '--dir kept': ({ status }) => status === 0 } },
-      { flags: { '--into kept/corpus': ({ status }) => status === 0 } },
+      { flags: { ...JSON_LINES, '--dir kept': succeeds } },
+      { flags: { '--into kept/corpus': succeeds } },
     ],
     testedIn: { '--name': `${TESTS}/corpus.long.test.ts` },
   },
   {
-    words: `bisect ${SCENARIO} --bad HEAD --good HEAD~1`,
+    words: `bisect ${SCENARIO} --bad HEAD --good HEAD~1 --build true --run false`,
     prepare: (project) => keepFailure(project).then(() => commitTwice(project)),
     runs: [
       { flags: { '--build false': prints(/cannot be built/) } },
-      { flags: { ...JSON_LINES, '--run true': prints(/pass/) }, also: ['--build true'] },
+      { flags: { ...JSON_LINES, '--run true': prints(/"passes"/) } },
     ],
   },
 ]

@@ -56,7 +56,7 @@ export function nameOf({ resource, key }: Pick<Flaw, 'resource' | 'key'>, life: 
 const AFTER: Readonly<Record<string, string>> = {
   stale: 'a restart with a stale cache',
   crash: 'a crash',
-  late: 'late news',
+  late: 'delayed watch events',
   refused: 'a refused write',
   api: 'a restart of the API server',
   node: 'the loss of a node',

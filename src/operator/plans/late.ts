@@ -8,7 +8,7 @@ const LATE_MICROS = 10 * SECOND
 
 export const lateNews: Family = {
   id: 'late',
-  title: 'late news',
+  title: 'delayed watch events',
   plans(reference, life) {
     const { changes, used } = reference
     const isWatched = (resource: string) => used.includes(`watch ${resource}`)

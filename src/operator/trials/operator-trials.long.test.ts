@@ -22,7 +22,7 @@ function trialsOf(mistakes: readonly Mistake[]): OperatorTrials {
   return new OperatorTrials(installed, { ...life, steps }, { ...options, faults: ['late-news'] })
 }
 
-test('late news show a generated name', async () => {
+test('delayed watch events show a generated name', async () => {
   const failure = await trialsOf(['generated-name']).run()
   expect(failure?.title).toBe('what the test claims does not hold')
   expect(failure?.faults).toMatchObject([{ kind: 'late-news', parameters: { resource: 'deployments' } }])
