@@ -185,9 +185,6 @@ export const PLANTED: readonly Defect[] = [
   planted('hasty-term', 'TERM does not wait for the preStop hook', 'termination', 'kubelet-term-after-prestop', {
     kubelet: { hookTimeoutSeconds: () => 0 },
   }),
-  planted('lasting-endpoints', 'a leaving pod stays a ready endpoint', 'calm-rollout', 'endpoints-only-ready-pods', {
-    controllers: { endpointIsReady: (serving) => serving },
-  }),
   planted('stingy-budget', 'no eviction is ever allowed', 'node-loss', 'check-drain-ends', {
     apiServer: {
       takeFromBudget: () => ({ verdict: 'refused', cause: 'planted', retryAfterSeconds: 10 }),

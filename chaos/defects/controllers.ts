@@ -56,6 +56,15 @@ export const CONTROLLER_DEFECTS: readonly Defect[] = [
     caughtBy: ['endpoint-in-one-slice'],
   },
   {
+    id: 'endpointslice-keeps-terminating-pods',
+    title: 'A terminating pod stays a ready endpoint in its EndpointSlice',
+    subsystem: 'controllers',
+    sources: ['kubernetes/kubernetes PR 89056'],
+    decisions: { controllers: { endpointIsReady: (serving) => serving } },
+    suite: 'calm-rollout',
+    caughtBy: ['endpoints-only-ready-pods'],
+  },
+  {
     id: 'nodelifecycle-mass-eviction',
     title: 'The node controller loses contact with all nodes and evicts every pod',
     subsystem: 'controllers',

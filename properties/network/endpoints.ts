@@ -15,7 +15,7 @@ export const onlyReadyEndpoints: PropertyDefinition = {
   except: 'for as long as the change needs to spread',
   source: 'kubernetes pkg/controller/endpointslice, v1.33; documentation "Service": endpoints follow readiness',
   trigger: 'a listed pod stopped being ready',
-  catches: ['planted-lasting-endpoints'],
+  catches: ['endpointslice-keeps-terminating-pods'],
   monitor(cluster, report) {
     /** Addresses that are wrongly listed as ready, by uid of the pod, with the time since when. */
     const since = new Map<string, number>()
