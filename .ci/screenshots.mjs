@@ -1,5 +1,5 @@
 /**
- * Makes the pictures of docs/page.md and docs/playground.md with the build in dist: the first findings of two manifests, and an outage in the playground.
+ * Makes the pictures of docs/replay.md and docs/playground.md with the build in dist: the first findings of two manifests, and an outage in the playground.
  * Needs Chromium, on PATH or in the variable CHROMIUM.
  *
  * Usage: npm run screenshots [-- playground.png], by default all

@@ -13,7 +13,7 @@ const ports = { type: 'array', items: { type: 'integer', minimum: 1, maximum: 65
 const REACTIONS = ['drain', 'lame-duck', 'exit', 'ignore']
 const count = { type: 'integer', minimum: 0, maximum: 100_000_000 } as const
 
-/** Behaviour of a program. `docs/scenarios.md` and `docs/nodes.md` have the same with its defaults. */
+/** Behaviour of a program. `docs/scenarios.md` and `docs/scenarios/nodes.md` have the same with its defaults. */
 export const program = shape<Partial<AppModel>>({
   'startMicros?': {
     ...micros,
