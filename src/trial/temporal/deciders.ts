@@ -22,7 +22,7 @@ export interface DecidingObject {
 }
 
 /** Fields by which a predicate selects the objects that it is about. */
-const IDENTITY = /^(kind$|metadata\.(name|namespace|uid|labels|ownerReferences)\b)/
+const IDENTITY = /^(kind$|spec\.selector\b|metadata\.(name|namespace|uid|labels|ownerReferences)\b)/
 /** The search for a condition that is missing. The coming of other conditions is no news. */
 const SEARCH = /\bconditions\[\*\]\.type$/
 const DELETION = 'metadata.deletionTimestamp'
