@@ -1,4 +1,6 @@
-/** Each invariant that `seatrial new invariant` writes holds for sound manifests, and fails when its claim is broken. */
+/**
+ * Each invariant that `seatrial new invariant` writes holds for sound manifests, and fails when its claim is broken.
+ */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'

@@ -1,4 +1,6 @@
-/** `seatrial list`: the ids and titles of everything that can be named. On a terminal, titles are wrapped between words. */
+/**
+ * `seatrial list`: the ids and titles of everything that can be named. On a terminal, titles are wrapped between words.
+ */
 import { listed } from '../report/names.ts'
 import { textTable } from '../report/text-table.ts'
 import { openSession } from '../runner/session.ts'
@@ -99,7 +101,10 @@ export async function listCommand(
   return 0
 }
 
-/** A word is an id, a group, a pattern, or else a part of ids or titles. @throws UserError for a word that selects nothing */
+/**
+ * A word is an id, a group, a pattern, or else a part of ids or titles. @throws UserError for a word that selects
+ * nothing
+ */
 function selected(entries: Entry[], words: readonly string[], section: string, registry: Registry): Entry[] {
   const chosen = words
     .flatMap((word) => word.split(','))

@@ -1,7 +1,8 @@
 /**
- * Makes the story of a failure from its whole trace: the chain of causes from the faults and steps to the violation. This costs
- * two runs. The second leaves out the first fault or step, to show what would have happened anyway; for a formula of the
- * user's it finds the authors of the writes. For a small scenario, a further sentence says which faults and steps the failure needs.
+ * Makes the story of a failure from its whole trace: the chain of causes from the faults and steps to the violation.
+ * This costs two runs. The second leaves out the first fault or step, to show what would have happened anyway; for a
+ * formula of the user's it finds the authors of the writes. For a small scenario, a further sentence says which faults
+ * and steps the failure needs.
  */
 import {
   ablate,

@@ -13,7 +13,10 @@ export interface Choice extends Draft {
   readonly isSkeleton: boolean
 }
 
-/** A template fits if it accounts for every word and number of the name, so that it claims nothing else than the name does. */
+/**
+ * A template fits if it accounts for every word and number of the name, so that it claims nothing else than the name
+ * does.
+ */
 export function chooseDraft(name: string, workload: Workload | undefined): Choice {
   const read = readName(name, workload?.name)
   for (const template of TEMPLATES) {

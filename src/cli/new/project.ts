@@ -25,8 +25,8 @@ export interface Project {
 const USUAL_FOLDERS = ['k8s', 'kubernetes', 'manifests', 'deploy', 'kube', 'chart']
 
 /**
- * The manifests at `given`, or else in the first of the usual folders that has any. The workload is the one in the invariant's
- * name, or else the one with the most replicas.
+ * The manifests at `given`, or else in the first of the usual folders that has any. The workload is the one in the
+ * invariant's name, or else the one with the most replicas.
  *
  * @throws UserError if `given` has no manifests
  */

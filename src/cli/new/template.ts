@@ -24,7 +24,9 @@ export interface Template {
   readonly takes?: 'count' | 'seconds'
   /** The occasions of its test. */
   readonly when: readonly string[]
-  /** Undefined if the name does not fit after all. Without a workload the claim is about all Deployments or all pods. */
+  /**
+   * Undefined if the name does not fit after all. Without a workload the claim is about all Deployments or all pods.
+   */
   draft(name: ReadName, workload: Workload | undefined): Draft | undefined
 }
 
@@ -38,7 +40,10 @@ export function aPod(workload: Workload | undefined, article = 'a'): string {
   return `${article} pod${workload === undefined ? '' : ` of ${workload.name}`}`
 }
 
-/** A formula for each pod of the workload. `body` is an expression or a block, whose further lines are indented from column 0. */
+/**
+ * A formula for each pod of the workload. `body` is an expression or a block, whose further lines are indented from
+ * column 0.
+ */
 export function forPods(workload: Workload | undefined, body: string): Pick<Draft, 'helpers' | 'formula'> {
   const each = `(pod) =>${body.startsWith('{') ? ` ${body}` : indented(`\n${body}`, 2)}`
   if (workload === undefined) return { formula: `forEach('pods', ${indented(each, 2)})` }

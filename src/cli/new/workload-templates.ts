@@ -23,7 +23,10 @@ const PODS = "const pods = readyPods(view.list('pods'), metadata.namespace, spec
 
 const subjectOf = (workload: Workload | undefined) => workload?.name ?? 'a Deployment'
 
-/** From the first complete rollout on, `test` holds of `pods`. A workload that begins with fewer than `least` replicas fails. */
+/**
+ * From the first complete rollout on, `test` holds of `pods`. A workload that begins with fewer than `least` replicas
+ * fails.
+ */
 function onceUp(workload: Workload | undefined, name: string, least: number, reads: string, test: string): Draft {
   return {
     claim: `once it is up, ${subjectOf(workload)} is always ${name}`,

@@ -15,7 +15,10 @@ function wayOf({ kernel }: Recording, past: Past, item: Item): Stop[] {
   return begun === undefined ? [] : past.wayFrom(begun.step)
 }
 
-/** A line for each message on the way that goes from one process to another. `withEtcd`: also from and to members of etcd. */
+/**
+ * A line for each message on the way that goes from one process to another. `withEtcd`: also from and to members of
+ * etcd.
+ */
 export function hopsOf({ kernel }: Recording, way: readonly Stop[], withEtcd: boolean): Candidate[] {
   const hops: Candidate[] = []
   for (let index = 1; index < way.length; index++) {
@@ -34,7 +37,10 @@ export function hopsOf({ kernel }: Recording, way: readonly Stop[], withEtcd: bo
   return hops
 }
 
-/** The process that carries out the user's steps is named `operator`, which readers would take for a Kubernetes operator. */
+/**
+ * The process that carries out the user's steps is named `operator`, which readers would take for a Kubernetes
+ * operator.
+ */
 function nameOf(process: string): string {
   return process === 'operator' ? 'kubectl' : process
 }

@@ -1,6 +1,7 @@
 /**
- * The chain of causes for a formula of the user's: the faults and steps, the writes that link them to the failure, and the write
- * that flipped the formula. For a missed deadline it has the write that started the clock, and the obstacle at the end.
+ * The chain of causes for a formula of the user's: the faults and steps, the writes that link them to the failure, and
+ * the write that flipped the formula. For a missed deadline it has the write that started the clock, and the obstacle
+ * at the end.
  */
 import type { Fact, Micros } from '../../kernel/index.ts'
 import type { Node } from '../../objects/index.ts'
@@ -22,7 +23,10 @@ import { idOf, type Write, writesOf } from './writes.ts'
 const LINKS_MAXIMUM = 4
 const OBSTACLES_MAXIMUM = 2
 
-/** The finding of a formula that is not built in. Undefined for one about Raft or etcd, whose story is made of their messages. */
+/**
+ * The finding of a formula that is not built in. Undefined for one about Raft or etcd, whose story is made of their
+ * messages.
+ */
 export function ownFindingOf({ result: { violation } }: Recording, registry: Registry): Finding | undefined {
   if (violation === undefined || familyOf(registry, violation.property) !== 'own') return undefined
   const finding = findingIn(violation.details)
@@ -95,12 +99,17 @@ function factInWords(fact: Fact): string {
   return textOfFact(fact, false) ?? `the fact ${fact.type} is published`
 }
 
-/** The start of a deadline always has a line. That of a lasting obligation has one if a fault or step may have caused it. */
+/**
+ * The start of a deadline always has a line. That of a lasting obligation has one if a fault or step may have caused
+ * it.
+ */
 function hasStart({ how, failed, because, sinceMicros, atMicros }: Finding, fromMicros: Micros): boolean {
   return how !== 'broken' || (sinceMicros >= fromMicros && sinceMicros < atMicros && because !== failed)
 }
 
-/** The write at the moment from which the failed part was required: of the subject, or else one that the formula reads. */
+/**
+ * The write at the moment from which the failed part was required: of the subject, or else one that the formula reads.
+ */
 function startOf({ sinceMicros, reads, kind, key }: Finding, writes: readonly Write[]): Write | undefined {
   const then = writes.filter(({ time, resource }) => time === sinceMicros && resource in reads)
   const isRead = (write: Write) => changedFields(write, reads[write.resource] ?? []).length > 0
@@ -121,7 +130,10 @@ function startLines({ kernel }: Recording, finding: Finding, write: Write | unde
   return [{ atMicros: sinceMicros, step: noted?.step ?? kernel.steps, text: `${text}${ending}`, reason: 'about-it' }]
 }
 
-/** The obstacles of the deciding objects and of what they own. A pod's obstacle is the most specific, so pods come first. */
+/**
+ * The obstacles of the deciding objects and of what they own. A pod's obstacle is the most specific, so pods come
+ * first.
+ */
 function obstaclesOf(writes: readonly Write[], relations: ReadonlyMap<string, Relation>): string[] {
   const last = new Map(writes.map((write) => [idOf(write), write]))
   const nodeNamed = (key: string) => last.get(idOf({ resource: 'nodes', key }))?.current as Node | undefined

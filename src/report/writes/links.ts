@@ -1,6 +1,6 @@
 /**
- * The writes and facts that link faults and steps to the failure of a formula, ranked. They are chosen by their relation to the
- * objects that decided. The messages that carried them, through API servers and etcd, are left out.
+ * The writes and facts that link faults and steps to the failure of a formula, ranked. They are chosen by their
+ * relation to the objects that decided. The messages that carried them, through API servers and etcd, are left out.
  */
 import type { Fact, Micros, RecordedFact } from '../../kernel/index.ts'
 import { type Finding, valueAt } from '../../trial/temporal/index.ts'
@@ -81,7 +81,9 @@ function pointsOf(write: Write): number {
   return Math.max(0, ...news.map(({ path }) => notable[path] ?? 0))
 }
 
-/** The last write of each field that decided. Of the peers of the flipped object only those count that are in its state. */
+/**
+ * The last write of each field that decided. Of the peers of the flipped object only those count that are in its state.
+ */
 function lastWritesOfDeciders(writes: readonly Write[], { objects, reads, write: flip }: Finding): ReadonlySet<Write> {
   const flipped = writes.find(({ resource, revision }) => resource === flip?.kind && revision === flip.revision)
   const found = new Set<Write>()

@@ -5,8 +5,8 @@ import { objectsOfFact } from '../life/facts.ts'
 import { idOf, type Write } from './writes.ts'
 
 /**
- * `deciding`: the formula read it. `owned`: a deciding object owns it or lists it as an endpoint. `node`: one of those runs
- * there. `owner`: it owns a deciding object. `sibling`: such an owner owns it too.
+ * `deciding`: the formula read it. `owned`: a deciding object owns it or lists it as an endpoint. `node`: one of those
+ * runs there. `owner`: it owns a deciding object. `sibling`: such an owner owns it too.
  */
 export type Relation = 'deciding' | 'owned' | 'node' | 'owner' | 'sibling'
 

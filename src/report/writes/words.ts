@@ -45,7 +45,9 @@ export function changedFields({ resource, previous, current }: Write, paths: rea
   return [...new Set(paths)].map((path) => fieldSeen(resource, path, previous, current)).filter(isChanged)
 }
 
-/** The write with the fields among `paths` that it changed. If it changed none of them, with everything that it changed. */
+/**
+ * The write with the fields among `paths` that it changed. If it changed none of them, with everything that it changed.
+ */
 export function writeInWords(write: Write, paths: readonly string[]): string {
   const { resource, previous, current, request } = write
   const start = `${authorOf(request)} ${verbOf(write)} ${labelOf(write)}`

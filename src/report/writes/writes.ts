@@ -1,6 +1,6 @@
 /**
- * The writes of a run, each with the request that made it. An API server responds after the write is stored, and a trial stops at
- * the write that breaks a property. So the scenario runs once more, a little beyond that moment.
+ * The writes of a run, each with the request that made it. An API server responds after the write is stored, and a
+ * trial stops at the write that breaks a property. So the scenario runs once more, a little beyond that moment.
  */
 import type { Change, Cluster } from '../../cluster/index.ts'
 import { type FactOf, type Micros, SECOND } from '../../kernel/index.ts'
@@ -62,7 +62,9 @@ export function isWrite({ verb }: Request): boolean {
   return verb !== 'get' && verb !== 'list' && verb !== 'watch'
 }
 
-/** The first response with the revision of the write. The response to a binding, an eviction or a final delete has none. */
+/**
+ * The first response with the revision of the write. The response to a binding, an eviction or a final delete has none.
+ */
 function requestOf(
   { step, revision, current }: Omit<Write, 'request'>,
   handled: readonly Handled[],

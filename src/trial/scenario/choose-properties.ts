@@ -8,8 +8,8 @@ export function familyOf(registry: Registry, id: string): string {
 }
 
 /**
- * The ids that the words select, in the order of the registry. A word is an id, a family, a pattern in which `*` stands for
- * any text, or several of these with commas between them. `where` names the flag or file, for the error.
+ * The ids that the words select, in the order of the registry. A word is an id, a family, a pattern in which `*` stands
+ * for any text, or several of these with commas between them. `where` names the flag or file, for the error.
  *
  * @throws UserError for a word that selects nothing
  */

@@ -1,7 +1,7 @@
 /**
- * Chooses the objects and fields that decided a failed formula, out of all that its predicates read. The fields that the last
- * write changed come first. Of any other object the last fields that were read count, because a test stops at the field that
- * settles it.
+ * Chooses the objects and fields that decided a failed formula, out of all that its predicates read. The fields that
+ * the last write changed come first. Of any other object the last fields that were read count, because a test stops at
+ * the field that settles it.
  */
 import type { Change } from '../../cluster/index.ts'
 import type { KubeObject, Resource } from '../../objects/index.ts'
@@ -74,7 +74,9 @@ function isPassedOver({ isListed, paths }: ObjectRead): boolean {
   return isListed && [...paths].every((path) => IDENTITY.test(path))
 }
 
-/** The changed fields, then the last of the others. Names, labels and missing fields count only if they were read last. */
+/**
+ * The changed fields, then the last of the others. Names, labels and missing fields count only if they were read last.
+ */
 function telling(fields: readonly FieldSeen[], most: number): FieldSeen[] {
   const changed = fields.filter(isChanged).slice(-FIELDS_MAXIMUM)
   // Most tests of a pod ask whether it is terminating. That it is not says little.
@@ -96,7 +98,10 @@ export function pathsByKind({ now, earlier }: SecondLook): Record<string, string
   )
 }
 
-/** The objects with their fields in one line. Objects with the same values share an entry; a subject alone needs no name. */
+/**
+ * The objects with their fields in one line. Objects with the same values share an entry; a subject alone needs no
+ * name.
+ */
 export function printDeciders(deciders: readonly DecidingObject[]): string | undefined {
   const groups = new Map<string, { readonly kind: Kind; readonly text: string; readonly keys: string[] }>()
   const shown = deciders.filter(({ fields, isGone }) => isGone || fields.length > 0)

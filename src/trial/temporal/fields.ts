@@ -1,10 +1,13 @@
 /**
- * Paths of fields, and their values in reports. An item of a list stands under its name, as in `status.conditions[Ready].status`,
- * because its position may differ between two versions. `[*]` stands for all items.
+ * Paths of fields, and their values in reports. An item of a list stands under its name, as in
+ * `status.conditions[Ready].status`, because its position may differ between two versions. `[*]` stands for all items.
  */
 
 export interface FieldSeen {
-  /** The path of the field. For a field of another object than the claim's subject, kind and key of that object come first. */
+  /**
+   * The path of the field. For a field of another object than the claim's subject, kind and key of that object come
+   * first.
+   */
   readonly path: string
   readonly before: unknown
   readonly after: unknown

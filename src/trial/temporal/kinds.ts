@@ -1,4 +1,7 @@
-/** The kinds of objects that formulas can read: the built-in ones, routes, and custom resources by the name of their definition. */
+/**
+ * The kinds of objects that formulas can read: the built-in ones, routes, and custom resources by the name of their
+ * definition.
+ */
 import type { Cluster } from '../../cluster/index.ts'
 import {
   type KubeObject,

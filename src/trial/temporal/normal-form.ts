@@ -125,7 +125,10 @@ function negative(formula: Formula, because: Formula | undefined, making: Making
   }
 }
 
-/** An operator within a temporal one begins at later moments too, at which the left side of the implication need not hold. */
+/**
+ * An operator within a temporal one begins at later moments too, at which the left side of the implication need not
+ * hold.
+ */
 function reasonWithin({ op }: Formula, because: Formula | undefined): Formula | undefined {
   return op === 'and' || op === 'or' || op === 'not' || op === 'implies' ? because : undefined
 }

@@ -1,6 +1,6 @@
 /**
- * Finds the objects and fields that a predicate looked at: calls it once more, with proxies that record what it reads. Only after
- * a failure, for the report, so it costs nothing while a trial runs.
+ * Finds the objects and fields that a predicate looked at: calls it once more, with proxies that record what it reads.
+ * Only after a failure, for the report, so it costs nothing while a trial runs.
  */
 import { type KubeObject, keyOf } from '../../objects/index.ts'
 import { itemName, pathTo, withoutOuter } from './fields.ts'

@@ -1,6 +1,6 @@
 /**
- * Evaluates the predicates of a failed formula again, before and after the write that was being observed. That shows the
- * predicates that the write flipped, and everything that they read.
+ * Evaluates the predicates of a failed formula again, before and after the write that was being observed. That shows
+ * the predicates that the write flipped, and everything that they read.
  */
 import type { Change } from '../../cluster/index.ts'
 import { keyOf } from '../../objects/index.ts'

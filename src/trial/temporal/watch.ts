@@ -317,7 +317,9 @@ export class Watch implements Claimant {
   }
 }
 
-/** False for a formula that nothing makes an observation for, such as one of `asked` alone: it is evaluated only once. */
+/**
+ * False for a formula that nothing makes an observation for, such as one of `asked` alone: it is evaluated only once.
+ */
 function isObserved({ kinds, factTypes, asksForQuiet, asksForDisturbance }: Compiled): boolean {
   return kinds.length + factTypes.length > 0 || asksForQuiet || asksForDisturbance
 }

@@ -1,6 +1,6 @@
 /**
- * Checks formulas that may come from JavaScript, without a compiler's checks: anything that is no formula or predicate is
- * reported as soon as it is written down.
+ * Checks formulas that may come from JavaScript, without a compiler's checks: anything that is no formula or predicate
+ * is reported as soon as it is written down.
  */
 import { UserError } from '../scenario/user-error.ts'
 

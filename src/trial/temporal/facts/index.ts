@@ -33,7 +33,9 @@ export function assertFact(type: string, where: string): void {
   })
 }
 
-/** Facts whose meaning has all words of the name, as `oom-killed` finds `out-of-memory`; otherwise those spelt alike. */
+/**
+ * Facts whose meaning has all words of the name, as `oom-killed` finds `out-of-memory`; otherwise those spelt alike.
+ */
 function nearestFacts(wrong: string): string[] {
   const words = wrong.toLowerCase().match(/[a-z]+/g) ?? []
   const meant = [...MEANINGS]
