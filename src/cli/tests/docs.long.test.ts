@@ -1,6 +1,6 @@
 /** Runs every command in the documentation with few trials, in a folder that has the files that the pages mention. */
 import { execFileSync, spawnSync } from 'node:child_process'
-import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs'
+import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { temporaryFolder } from '../../runner/testing.ts'
@@ -41,6 +41,7 @@ const folder = temporaryFolder({
   'overlays/prod/kustomization.yaml': 'resources: [../../base]\n',
   'chart/Chart.yaml': 'apiVersion: v2\nname: web\nversion: 1.0.0\n',
   'chart/templates/web.yaml': web,
+  'two-zones.ts': readFileSync('fixtures/invariants/two-zones.ts', 'utf8'),
   'prod.yaml': 'replicas: 3\n',
   'rollout.scenario.json': SCENARIO,
   'cluster.yaml': JSON.stringify({ apiVersion: 'v1', kind: 'NodeList', items: ['a', 'b', 'c'].map(node) }),
@@ -98,25 +99,31 @@ const SHORTER: Readonly<Record<string, readonly string[]>> = {
   check: ['--trials', '1', '--no-advice', '--occasions', 'rollout'],
   run: ['--trials', '2'],
   hunt: ['--trials', '1'],
-  fuzz: ['--budget', '1s'],
+  fuzz: ['--budget', '1m', '--trials', '2'],
 }
 
 function quickened({ words }: ShownCommand): string[] {
   const [command = ''] = words
-  const shorter = words.includes('--resume') ? [] : (SHORTER[command] ?? [])
+  const isSeed = command === 'replay' && words.includes('--seed')
+  const shorter = words.includes('--resume') ? [] : (SHORTER[isSeed ? 'run' : command] ?? [])
   const own = words.filter((word, index) => !shorter.includes(word) && !shorter.includes(words[index - 1] ?? ''))
   const scenario = `.seatrial/corpus/${entry}.scenario.json`
   return [...own, ...shorter].map((word) =>
     word
       .replace('<file>', scenario)
       .replace(/<(?:name|entry)>/, entry)
+      // The folder has that invariant already.
+      .replace(/^two-zones$/, 'three-zones')
       .replace(/^1e55$/, entry.slice(-8))
       // Pods have other names where there is only one.
       .replace(/^pod\/web-\w+-\w+$/, 'deploy/web'),
   )
 }
 
-const shown = [...new Map(COMMANDS.map((command) => [command.words.join(' '), command])).entries()].filter(
+/** The tutorial has a project of its own: tutorial.long.test.ts. */
+const ofOtherPages = COMMANDS.filter(({ file }) => file !== 'docs/tutorial.md')
+
+const shown = [...new Map(ofOtherPages.map((command) => [command.words.join(' '), command])).entries()].filter(
   ([line]) => !TOO_LONG.test(line),
 )
 
@@ -124,6 +131,9 @@ test.each(shown)(
   'seatrial %s',
   (_, command) => {
     const { status, stdout, stderr } = seatrial(quickened(command), command.before)
+    // A later command without --properties would rightly refuse the kept failure of an own invariant.
+    const corpus = join(folder.path, '.seatrial/corpus')
+    for (const name of readdirSync(corpus).filter((one) => one.includes('two-zones'))) rmSync(join(corpus, name))
     // Status 1 means a finding or a failure, which many of the commands are meant to show.
     expect([0, 1], `${stdout}\n${stderr}`).toContain(status)
     expect(stdout).not.toBe('')

@@ -6,7 +6,10 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, normalize } from 'node:path'
 import { expect, test } from 'vitest'
 import { parseDocument } from 'yaml'
-import { FINDINGS } from '../../check/findings/index.ts'
+import { FINDINGS, findingById } from '../../check/findings/index.ts'
+import { WORKLOAD_CLAIMS } from '../../check/fuzz/claims/index.ts'
+import { OPERATION_IDS } from '../../check/fuzz/operations.ts'
+import { USUAL_FAULTS } from '../../check/fuzz/suite.ts'
 import { OCCASIONS } from '../../check/occasions/index.ts'
 import { templateFor } from '../../check/settings/template.ts'
 import { RELEASE_CHANGES } from '../../objects/base/releases.ts'
@@ -176,6 +179,25 @@ test('what examples import is exported', async () => {
 test('the example of a controller is the one that is tested', () => {
   const tested = readFileSync('tests/own-controller.test.ts', 'utf8').replace("'../src/index.ts'", "'seatrial'")
   expect(BLOCKS.find(({ file }) => file === 'docs/controllers.md')?.text).toBe(tested)
+})
+
+test('the invariant of the README is the one that the demo runs', () => {
+  const shown = BLOCKS.find(({ file, language }) => file === 'README.md' && language === 'ts')
+  expect(shown?.text).toBe(`// two-zones.ts\n${readFileSync('fixtures/invariants/two-zones.ts', 'utf8')}`)
+})
+
+test('the page on fuzzing names every claim, operation and usual fault', () => {
+  const page = readFileSync('docs/fuzz.md', 'utf8')
+  const ids = [...WORKLOAD_CLAIMS.map(({ id }) => id), ...OPERATION_IDS, ...USUAL_FAULTS]
+  expect(ids.filter((id) => !page.includes(`\`${id}\``))).toEqual([])
+  expect(WORKLOAD_CLAIMS.flatMap(({ findings }) => findings).filter((id) => findingById(id) === undefined)).toEqual([])
+})
+
+test('--help groups the commands, and begins with the four uses', async () => {
+  const { out } = await runMain(['--help'], '.')
+  expect(out).toMatch(
+    /Test properties:\n {2}run .*\n {2}replay .*\n {2}new .*\n {2}fuzz .*Check manifests:\n {2}check /s,
+  )
 })
 
 test('blocks of YAML can be read, and the one of seatrial.yaml has all that may stand there', () => {

@@ -90,6 +90,8 @@ const ROWS: readonly Row[] = [
   { words: ['check', 'k8s', ...ONE_TRIAL, '--occasions', 'rollout'], manifests: 'k8s' },
   { words: ['run', 'termination', ...ONE_TRIAL, '--no-shrink'] },
   { words: ['fuzz', 'termination', ...ONE_TRIAL, '--seed', '1', '--no-shrink'] },
+  { words: ['run', 'k8s', ...ONE_TRIAL, '--no-shrink'], manifests: 'k8s' },
+  { words: ['fuzz', 'k8s', ...ONE_TRIAL, '--seed', '1', '--no-shrink'], manifests: 'k8s' },
   {
     words: ['serve', 'k8s', '--speed', '100'],
     rest: ['--', process.execPath, '-e', 'setTimeout(() => {}, 500)'],

@@ -40,6 +40,16 @@ test('the shards deal the seeds of a campaign among themselves: each to one shar
   )
 })
 
+test('campaigns with neighbouring seeds share no seed, whatever their shards', () => {
+  const seeds = [4, 5, 6, 7].flatMap((seed) => [1, 2].flatMap((index) => taken(seedsOf(seed, { index, count: 2 }), 50)))
+  expect(new Set(seeds).size).toBe(seeds.length)
+  expect(taken(seedsOf(5, { index: 1, count: 1 }), 1)).toEqual([5])
+})
+
+test('a journal of an earlier release goes on with the seeds that it began with', () => {
+  expect(taken(seedsOf(5, { index: 2, count: 2 }, true), 3)).toEqual([6, 8, 10])
+})
+
 test('no trial of one shard is a trial of another', () => {
   fc.assert(
     fc.property(plans, fc.integer({ min: 2, max: 6 }), (plan, count) => {
@@ -79,12 +89,13 @@ test('blocks take the suites in turn, and the next seed when one is used up', ()
     blockTrials: 2,
     seedTrials: 3,
   }
+  const [first, second] = taken(seedsOf(plan.seed, plan.shard), 2)
   expect(taken(blocksOf(plan), 6)).toEqual([
-    { suite: 'a', defects: [], seed: 6, from: 0, count: 2 },
-    { suite: 'b', defects: [], seed: 6, from: 0, count: 2 },
-    { suite: 'a', defects: [], seed: 6, from: 2, count: 1 },
-    { suite: 'b', defects: [], seed: 6, from: 2, count: 1 },
-    { suite: 'a', defects: [], seed: 9, from: 0, count: 2 },
-    { suite: 'b', defects: [], seed: 9, from: 0, count: 2 },
+    { suite: 'a', defects: [], seed: first, from: 0, count: 2 },
+    { suite: 'b', defects: [], seed: first, from: 0, count: 2 },
+    { suite: 'a', defects: [], seed: first, from: 2, count: 1 },
+    { suite: 'b', defects: [], seed: first, from: 2, count: 1 },
+    { suite: 'a', defects: [], seed: second, from: 0, count: 2 },
+    { suite: 'b', defects: [], seed: second, from: 0, count: 2 },
   ])
 })
