@@ -24,12 +24,15 @@ const OPTIONAL = ['tsx']
 const outside = [...Object.keys(dependencies), ...Object.keys(peerDependencies), ...OPTIONAL]
 
 const doors = Object.values(exports).flatMap((door) => (typeof door === 'string' ? [] : [door.default]))
-const entries = [
-  ...doors,
-  ...['cli/start', 'cli/main', 'runner/worker', 'runner/typescript-hooks', 'operator/work/worker'].map(
-    (name) => `./dist/src/${name}.js`,
-  ),
-].map((file) => file.replace(/^\.\/dist\/(.*)\.js$/, '$1'))
+/** `npm run verify` finds these by their paths. */
+const programs = [
+  'src/cli/start.ts',
+  'src/cli/main.ts',
+  'src/runner/worker.ts',
+  'src/runner/typescript-hooks.ts',
+  'src/operator/work/worker.ts',
+]
+const entries = [...doors, ...programs].map((file) => file.replace(/^\.\/dist\/|\.[jt]s$/g, ''))
 
 /** The floors of the house below src/trial are the simulator; from there to src/check it is made into trials. */
 const [trials, check] = ['src/trial', 'src/check'].map((name) => FLOORS.findIndex((floor) => floor.includes(name)))

@@ -15,13 +15,9 @@ const PATH = /['"`]([\w.][\w./-]*)(['"`]|\$\{)/g
 /** Folders of code are named by paths in messages and by checks of the tree. They are no data of a test. */
 const DATA = /^(?:fixtures|docs)(?:\/|$)/
 
-/** Tests start the built command line and do not import it. These are the entries that the build finds by rule. */
+/** Tests start the built command line and do not import it. The build takes these entries from package.json. */
 const BUILD = '.ci/build.mjs'
 const ENTRIES = [
-  'src/cli/start.ts',
-  'src/cli/main.ts',
-  'src/runner/worker.ts',
-  'src/operator/work/worker.ts',
   'src/index.ts',
   'src/manifests/index.ts',
   'src/vitest/index.ts',
