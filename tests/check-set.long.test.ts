@@ -109,3 +109,9 @@ test('once its time is over a check begins nothing new, and says what it left ou
     expect.stringMatching(/^further trials of 2 occasions and fixes for 2 findings: .*--budget/),
   ])
 })
+
+test('a page, which cannot load modules, says that the invariants of seatrial.yaml were not judged', () => {
+  expect(checkOf('version: 1\ninvariants: [two-zones.ts]').outcome().untested).toEqual([
+    expect.stringMatching(/^own invariants \(two-zones\.ts\) were not judged: a page cannot load modules/),
+  ])
+})

@@ -251,8 +251,9 @@ export const FORMS: readonly Form[] = [
   {
     words: 'play k8s',
     isInterrupted: true,
+    prepare: ({ path }) => execFileSync(process.execPath, ['.ci/playground.mjs', join(path, 'node_modules/seatrial/dist')]),
     // Without a PATH there is no program to open a browser with, and the command says so.
-    runs: [{ flags: {} }, { flags: { '--open': prints(/to open a browser/) }, environment: { PATH: '' } }],
+    runs: [{ flags: {} }, { flags: { '--open': prints(/to open a browser/) }, environment: { PATH: 'nowhere' } }],
   },
   { words: 'list properties', runs: [{ flags: { '--verbose': prints(/except /) } }, { flags: JSON_LINES }] },
   {
