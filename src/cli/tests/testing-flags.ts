@@ -251,7 +251,8 @@ export const FORMS: readonly Form[] = [
   {
     words: 'play k8s',
     isInterrupted: true,
-    prepare: ({ path }) => execFileSync(process.execPath, ['.ci/playground.mjs', join(path, 'node_modules/seatrial/dist')]),
+    prepare: ({ path }) =>
+      execFileSync(process.execPath, ['.ci/playground.mjs', join(path, 'node_modules/seatrial/dist')]),
     // Without a PATH there is no program to open a browser with, and the command says so.
     runs: [{ flags: {} }, { flags: { '--open': prints(/to open a browser/) }, environment: { PATH: 'nowhere' } }],
   },
