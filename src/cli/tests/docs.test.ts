@@ -5,7 +5,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, normalize } from 'node:path'
 import { expect, test } from 'vitest'
-import { parseDocument } from 'yaml'
+import { parseAllDocuments } from 'yaml'
 import { FINDINGS, findingById } from '../../check/findings/index.ts'
 import { WORKLOAD_CLAIMS } from '../../check/fuzz/claims/index.ts'
 import { OPERATION_IDS } from '../../check/fuzz/operations.ts'
@@ -202,7 +202,7 @@ test('--help groups the commands, and begins with the four uses', async () => {
 
 test('blocks of YAML can be read, and the one of seatrial.yaml has all that may stand there', () => {
   const blocks = BLOCKS.filter(({ language }) => language === 'yaml')
-  expect(blocks.flatMap(({ text }) => parseDocument(text).errors)).toEqual([])
+  expect(blocks.flatMap(({ text }) => parseAllDocuments(text).flatMap(({ errors }) => errors))).toEqual([])
   const shown = blocks.find(({ file }) => file === 'docs/settings.md')
   expect(shown?.text).toBe(templateFor({ schema: 'node_modules/seatrial/fixtures/seatrial.schema.json' }))
 })
