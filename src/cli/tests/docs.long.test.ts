@@ -105,7 +105,8 @@ const SHORTER: Readonly<Record<string, readonly string[]>> = {
 function quickened({ words }: ShownCommand): string[] {
   const [command = ''] = words
   const isSeed = command === 'replay' && words.includes('--seed')
-  const shorter = words.includes('--resume') ? [] : (SHORTER[isSeed ? 'run' : command] ?? [])
+  const usual = words.includes('--resume') ? [] : (SHORTER[isSeed ? 'run' : command] ?? [])
+  const shorter = usual.filter((word) => word !== '--no-advice' || !words.includes('--fix'))
   const own = words.filter((word, index) => !shorter.includes(word) && !shorter.includes(words[index - 1] ?? ''))
   const scenario = `.seatrial/corpus/${entry}.scenario.json`
   return [...own, ...shorter].map((word) =>

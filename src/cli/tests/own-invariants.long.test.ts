@@ -58,7 +58,10 @@ beforeAll(() => {
       "s.forEach('pods', (pod) => s.always(pod.is('named', (one) => one.metadata.name !== '')))",
     ),
     'idle.js': invariantModule('no-jobs', "s.forEach('jobs', (job) => s.never(job.created))"),
+    'open.js': invariantModule('a-job-comes', "s.eventually(s.some('jobs', 'exists', () => true))"),
     'k8s/web.yaml': WEB,
+    'accepted/web.yaml': WEB,
+    'accepted/seatrial.yaml': `${named('false.js')}accepted: [{ finding: no-pods, object: cluster, reason: known }]\n`,
     ...Object.fromEntries(
       ['false', 'true', 'idle'].flatMap((name) => [
         [`${name}/web.yaml`, WEB],
@@ -75,6 +78,7 @@ beforeAll(() => {
 afterAll(() => project.remove())
 
 const hasGo = spawnSync('go', ['version']).status === 0
+const HALF_A_SECOND = ['--', process.execPath, '-e', 'setTimeout(() => {}, 500)']
 const ONE_TRIAL = ['--trials', '1', '--workers', '1']
 
 interface Row {
@@ -94,7 +98,7 @@ const ROWS: readonly Row[] = [
   { words: ['fuzz', 'k8s', ...ONE_TRIAL, '--seed', '1', '--no-shrink'], manifests: 'k8s' },
   {
     words: ['serve', 'k8s', '--speed', '100'],
-    rest: ['--', process.execPath, '-e', 'setTimeout(() => {}, 500)'],
+    rest: HALF_A_SECOND,
     manifests: 'k8s',
   },
   { words: ['operator', 'websites', '--budget', '1s', '--workers', '1'], needsGo: true },
@@ -149,4 +153,11 @@ test('Vitest judges the invariants of seatrial.yaml', async () => {
     'false for an operator': broken,
     'true for an operator': 'passed pods-are-named: held in 1 run, reached in 1',
   })
+})
+
+test('serve does not fail for an accepted violation or an open "eventually", and does not say that they held', async () => {
+  const modules = ['--properties', 'open.js', '--properties', 'idle.js']
+  const { status, err } = await project.seatrial('serve', 'accepted', '--speed', '100', ...modules, ...HALF_A_SECOND)
+  expect(err).toMatch(/a-job-comes: undecided.*\n.*no-jobs: never reached.*\n.*no-pods: violated, and accepted/)
+  expect(status).toBe(0)
 })
