@@ -14,7 +14,7 @@ import { standardRegistry } from '../standard-registry.ts'
 import { isAccepted, type PropertyDefinition, type Registry, type Scenario, UserError } from '../trial/index.ts'
 import { readScenario, type TrialOptions } from './plan.ts'
 
-/** Their accepted violations do not count. @param paths - `seatrial.yaml` is looked for beside them @throws UserError */
+/** Accepted violations are excused. @param paths - `seatrial.yaml` is looked for beside them @throws UserError */
 export async function namedInvariants(paths: readonly string[]): Promise<PropertyDefinition[]> {
   const files = invariantFiles(resolve(), paths, {})
   if (files.length === 0) return []
@@ -34,7 +34,7 @@ export interface WithInvariants {
   unreached(): string[]
 }
 
-/** Registers the invariants of a test's manifests. They are judged unless the test or its scenario chooses properties. */
+/** Registers the invariants of a test's manifests. They are judged unless test or scenario chooses properties. */
 export async function withNamedInvariants(options: TrialOptions): Promise<WithInvariants> {
   const { paths, choosesProperties } = manifestsOf(options)
   const named = paths === undefined ? [] : await namedInvariants(paths)

@@ -1,4 +1,4 @@
-/** Chooses the runs in which own invariants are judged. They are those of Vitest's `trial({ manifests })`, and coming up. */
+/** Chooses the runs that judge own invariants: coming up, and those of Vitest's `trial({ manifests })`. */
 import { MINUTE, type Micros } from '../../kernel/index.ts'
 import type { Scenario } from '../../trial/index.ts'
 import { scenarioOf } from '../engine/as-trial.ts'

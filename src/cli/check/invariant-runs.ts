@@ -1,4 +1,4 @@
-/** Judges own invariants in runs of a check, on all workers. An invariant that throws or hangs is left out from then on. */
+/** Judges own invariants in runs of a check, on all workers. One that throws or hangs is left out from then on. */
 import type { JudgedRun, ObjectViolation } from '../../check/invariants/judge-run.ts'
 import type { InvariantRun } from '../../check/invariants/runs.ts'
 import type { InvariantTally } from '../../check/invariants/tally.ts'

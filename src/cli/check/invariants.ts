@@ -1,4 +1,4 @@
-/** Own invariants in `seatrial check`: judges them in the runs of all occasions, and makes a finding of each that is violated. */
+/** Judges own invariants in the runs of all occasions of `check`, and makes a finding of each that is violated. */
 import { type JudgedInvariants, violationTitle } from '../../check/invariants/findings.ts'
 import type { ObjectViolation } from '../../check/invariants/judge-run.ts'
 import { type InvariantRun, SETTLE_MICROS } from '../../check/invariants/runs.ts'
@@ -77,7 +77,7 @@ export async function checkInvariants(
   }
 }
 
-/** The finding of an invariant without its story, and the run to make the story of. Undefined if it was not violated. */
+/** The finding of an invariant, and the run to make its story of. Undefined if it was not violated. */
 function violationsOf(
   invariant: OwnInvariant,
   results: readonly RunResult[],

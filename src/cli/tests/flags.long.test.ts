@@ -1,7 +1,7 @@
 /**
  * No flag is taken and then ignored. Each flag that commander knows for a form of a command must either be refused, by
- * itself or for a senseless value, or show its effect in a run of `testing-flags.ts`. An effect counts only if another run
- * of the same form lacks both the flag and the effect.
+ * itself or for a senseless value, or show its effect in a run of `testing-flags.ts`. An effect counts only if another
+ * run of the same form lacks both the flag and the effect.
  */
 import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

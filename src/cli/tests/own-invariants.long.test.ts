@@ -1,4 +1,4 @@
-/** Every way to run Seatrial gets a false and a true invariant: the false one fails it, and the true one is said to hold. */
+/** Every way to run Seatrial gets a false invariant, which fails it, and a true one, which it reports as held. */
 import { spawnSync } from 'node:child_process'
 import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -106,7 +106,7 @@ const ROWS: readonly Row[] = [
 
 for (const { words, rest = [], manifests, needsGo } of ROWS) {
   const title = words.slice(0, 2).join(' ')
-  // The folder of findings has the compiled operator, and otherwise keeps one row from replaying the failure of another.
+  // Each row has its own folder of findings, so that none replays the failure of another.
   const run = async (given: readonly string[], ...modules: readonly string[]) => {
     const flags = [
       ...modules.flatMap((module) => ['--properties', module]),

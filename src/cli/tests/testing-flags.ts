@@ -74,8 +74,9 @@ function files(name: string, ...flags: readonly string[]): Effects {
   return Object.fromEntries(flags.map((flag) => [`--${flag} ${name}.${flag}`, writes(`${name}.${flag}`)]))
 }
 
-/** The flags of `withReports`, for runs that fail. The first run has no annotations although it is in GitHub Actions. */
+/** For a run that fails in GitHub Actions. */
 const NO_GITHUB: Effects = { '--no-github': lacks(/::error/) }
+/** The other flags of `withReports`, for a run that fails. */
 const reports = (name: string): Effects => ({
   ...files(name, 'junit', 'sarif', 'summary', 'html', 'dir'),
   ...JSON_LINES,

@@ -1,6 +1,6 @@
 /**
- * The user's own invariants in a check of an operator. Every run judges them. The first violation of each is shrunk at the
- * end; one in the baseline is preferred, since it needs no fault.
+ * The user's own invariants in a check of an operator. Every run judges them. The first violation of each is shrunk
+ * at the end; one in the baseline is preferred, since it needs no fault.
  */
 import { describedAs, violationTitle } from '../../check/invariants/findings.ts'
 import type { Invariant, InvariantTally } from '../../check/invariants/tally.ts'

@@ -138,8 +138,8 @@ export class LiveRun {
   }
 
   /**
-   * Decides own invariants as the end of a trial does: an `eventually` that is still open fails. `isAtRest`: `quiet` holds
-   * first. @returns the violations that this adds
+   * Decides own invariants as the end of a trial does: an `eventually` that is still open fails. `isAtRest`:
+   * `quiet` holds first. @returns the violations that this adds
    */
   end(isAtRest: boolean): readonly FoundViolation[] {
     this.#isEnded = true
