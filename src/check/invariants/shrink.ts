@@ -44,14 +44,16 @@ export function shrinkViolation(
   return { scenario: smallest, result: { ...result, facts: [] }, story }
 }
 
-/** A violation without some of the objects, or by a drain before the pods are up, would have another cause. */
+/** Fewer objects, or a drain or a quiet phase before the pods are up, would give the violation another cause. */
 class SameManifests extends ScenarioArbitrary {
   readonly #objects: number
   readonly #upMicros: Micros
+  readonly #durationMicros: Micros
 
   constructor(scenario: Scenario, registry: Registry) {
     super(fc.constant(scenario), registry, { keepsCluster: true })
     this.#objects = scenario.objects.length
+    this.#durationMicros = scenario.durationMicros
     this.#upMicros = beginOf(scenario) - SLACK_MICROS
   }
 
@@ -59,8 +61,9 @@ class SameManifests extends ScenarioArbitrary {
     return super
       .shrink(value, context)
       .filter(
-        ({ value: { objects, workload, faults } }) =>
+        ({ value: { objects, workload, faults, durationMicros } }) =>
           objects.length === this.#objects &&
+          durationMicros === this.#durationMicros &&
           [...workload, ...faults].every(({ atMicros }) => atMicros >= this.#upMicros),
       )
   }

@@ -107,6 +107,15 @@ test('an acceptance covers the pods of its workload, in fuzz too, and hides no o
   expect(finding.story.at(-1).text).toContain('Pod shop/zoo-')
 })
 
+test('shrinking does not move the quiet phase before the start of the pods, where no fix would help', async () => {
+  const three = "one.is('three ready', ({ status }) => status?.readyReplicas === 3)"
+  const own = invariantModule('three', `s.forEach('deployments', (one) => s.always(s.implies(s.quiet, ${three})))`)
+  project = projectWith(built.file, { 'k8s/web.yaml': TWO_REPLICAS, 'own.js': own })
+  expect((await check('comes-up', '--properties', 'own.js')).status).toBe(1)
+  write('k8s/web.yaml', WEB)
+  expect((await check('comes-up', '--properties', 'own.js')).status).toBe(0)
+})
+
 test('an invariant that is never reached is said, and fails --strict', async () => {
   const idle = invariantModule('no-jobs', "s.forEach('jobs', (job) => s.never(job.created))")
   project = projectWith(built.file, { 'k8s/web.yaml': WEB, 'own.js': idle })
