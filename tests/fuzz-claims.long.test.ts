@@ -5,6 +5,7 @@ import { WORKLOAD_CLAIMS } from '../src/check/fuzz/claims/index.ts'
 import { type Project, projectOf } from '../src/check/fuzz/project.ts'
 import { renewed } from '../src/check/fuzz/renewed.ts'
 import type { AcceptedFinding } from '../src/check/settings.ts'
+import { always, disturbed, implies, isPodReady, property, stable, state, unless } from '../src/index.ts'
 import { readSubject } from '../src/runner/input/subject.ts'
 import { prepare } from '../src/runner/setup.ts'
 import {
@@ -104,6 +105,21 @@ describe('a sound manifest', () => {
     expect(results.map(({ verdict }) => verdict)).toEqual(['passed', 'passed', 'passed'])
     expect(results.every(({ ledger }) => ledger.some(({ bit }) => bit))).toBe(true)
   })
+})
+
+test.each(['container-crash', 'probe-flap'])('"disturbed" excuses the fault %s', async (kind) => {
+  const { registry, scenarios } = await suiteOf(projectFrom(WEB), 'none', kind)
+  const allReady = state('all ready', ['pods'], ({ list }) => [...list('pods')].filter(isPodReady).length === 3)
+  registry.property(property({ id: 'strict', claim: 'c', formula: stable(allReady) }))
+  registry.property(
+    property({ id: 'excused', claim: 'c', formula: always(implies(allReady, unless(allReady, disturbed))) }),
+  )
+  const verdictsOf = (id: string) =>
+    scenariosFrom(scenarios, 1, 0, 3).map(
+      (scenario) => runScenario({ ...scenario, properties: [id] }, registry).verdict,
+    )
+  expect(verdictsOf('strict')).toContain('failed')
+  expect(verdictsOf('excused')).not.toContain('failed')
 })
 
 describe('a kept failure', () => {

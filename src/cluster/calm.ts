@@ -14,6 +14,8 @@ export class Calm {
   readonly #kernel: Kernel
   #active = 0
   #lastEnd: Micros = Number.NEGATIVE_INFINITY
+  #faults = 0
+  #lastFaultEnd: Micros = Number.NEGATIVE_INFINITY
   #lastClockTrouble: Micros = Number.NEGATIVE_INFINITY
   #wereClocksSet = false
   readonly #leaderSince = new Map<string, { process: ProcessId; at: Micros }>()
@@ -25,6 +27,7 @@ export class Calm {
   readonly #targets = new Map<ProcessId, { active: number; lastEnd: Micros }>()
 
   readonly #listeners: (() => void)[] = []
+  readonly #faultListeners: (() => void)[] = []
 
   constructor(kernel: Kernel) {
     this.#kernel = kernel
@@ -68,6 +71,29 @@ export class Calm {
         target.lastEnd = this.#kernel.now
       }
     }
+  }
+
+  /** Marks the start of a fault. Many faults, such as the crash of a container, disturb no process of the cluster itself. */
+  beginFault(): void {
+    this.#faults++
+    for (const listener of this.#faultListeners) listener()
+  }
+
+  endFault(): void {
+    this.#faults--
+    this.#lastFaultEnd = this.#kernel.now
+  }
+
+  /** True during a disturbance or a fault of any kind, and in their aftermath. This is `disturbed` in formulas. */
+  get isTroubled(): boolean {
+    const { now } = this.#kernel
+    return this.#faults > 0 || this.#lastFaultEnd + AFTERMATH_MICROS >= now || this.disturbedSince(now)
+  }
+
+  /** Calls `listener` whenever a disturbance or a fault begins. */
+  onTroubled(listener: () => void): void {
+    this.#listeners.push(listener)
+    this.#faultListeners.push(listener)
   }
 
   /** Calls `listener` whenever a disturbance begins. */

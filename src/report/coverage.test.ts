@@ -30,7 +30,7 @@ test('curve and estimates', () => {
       'states: 20 distinct ones in 100 trials  ▅▅▅▅▅▅▆▆▆▆▆▆▆▆▆▆▇▇▇▇▇▇██████████',
       'the next trial shows a new one with a chance of 10 % (6 % to 17 %), 0.1 on average',
       'there are at least 65 (20 to 123) that these suites can show',
-      'ways: 100 distinct steps, orders and strikes; the next trial shows a new one with a chance of 100 % (96 % to 100 %)',
+      'transitions: 100 distinct state changes, event orders and fault targets; the next trial shows a new one with a chance of 100 % (96 % to 100 %)',
     ].join('\n'),
   )
 })

@@ -22,7 +22,7 @@ export function printDiscovery(coverage: CoverageSummary, all = coverage.trials)
     lines.push(
       `the next trial shows a new one with a chance of ${inWords(chanceOfNews)}, ${round(newFeaturesExpected)} on average`,
       `there are at least ${Math.round(featuresThereAre.value)} (${Math.round(featuresThereAre.low)} to ${Math.round(featuresThereAre.high)}) that these suites can show`,
-      `ways: ${ways.features} distinct steps, orders and strikes; the next trial shows a new one with a chance of ${inWords(ways.chanceOfNews)}`,
+      `transitions: ${ways.features} distinct state changes, event orders and fault targets; the next trial shows a new one with a chance of ${inWords(ways.chanceOfNews)}`,
     )
   }
   return lines.join('\n')

@@ -59,7 +59,7 @@ function shortened(summary: CampaignSummary, isStrict: boolean): CampaignSummary
 function countsOf({ reached, neverReached, faults, coverage }: CampaignSummary): string {
   const felt = faults.filter(({ bit }) => bit > 0).length
   const parts = [
-    `${reached.length} of ${counted(reached.length + neverReached.length, 'property', 'properties')} were reached`,
+    `${reached.length} of ${counted(reached.length + neverReached.length, 'property', 'properties')} ${reached.length === 1 ? 'was' : 'were'} reached`,
     ...(faults.length === 0 ? [] : [`${felt} of ${counted(faults.length, 'kind')} of fault had an effect`]),
   ]
   const news =

@@ -27,6 +27,7 @@ export function addCorpus(program: Command, act: Act): void {
     .action(act(async () => (await load()).corpusPruneCommand))
   corpus
     .command('tell')
+    .alias('annotate')
     .argument('<entry>', 'its name, as "corpus list" prints it')
     .argument('<words...>', 'what the scenario shows, in a sentence or two')
     .description(

@@ -14,6 +14,7 @@ import {
   readCorpus,
   SCENARIO_FILE_ENDING,
   scenarioIdOf,
+  shapeOf,
   UserError,
 } from '../../trial/index.ts'
 import { quietTrialsFor } from '../campaign/findability.ts'
@@ -146,14 +147,16 @@ function nameOf(about: About): string {
   return about.signature ?? about.verdict
 }
 
-function wordsOf({ group, best, examples, failed, of, first }: Group): string {
+function wordsOf({ signature, best, examples, failed, of, first }: Group): string {
+  const { scenario, about } = best
+  const needs = scenario.faults.length + scenario.workload.length === 0 ? 'no fault and no step' : shapeOf(scenario)
   const rate =
     of === undefined
       ? counted(failed, 'trial')
       : `${failed} of ${counted(of, 'trial')}; fixed at 95 % after ${counted(quietTrialsFor(failed, of), 'quiet trial')}`
   const more = examples === 1 ? '' : ` (best of ${examples})`
   return [
-    group,
+    about.shrunk === true ? `${signature}, needs ${needs}` : signature,
     `    ${rate}${first === undefined ? '' : `; first in ${first}`}`,
     `    ${best.about.message ?? best.about.verdict}`,
     `    example: ${sizeInWords(best.scenario)}${best.about.shrunk === true ? '' : ', not shrunk'}${more}: npx seatrial replay ${best.file}`,

@@ -127,7 +127,7 @@ test('triage: one best example a group, counts from the journals, and when it co
   writeFileSync(join(folder.path, 'found/campaigns/1.jsonl'), lines.map((line) => JSON.stringify(line)).join('\n'))
   const { status, out } = await seatrial('triage found')
   expect(out).toMatch(
-    /^x\/y\/pod \| undisturbed\n {4}6 of 1,000 trials; fixed at 95 % after 498 quiet trials; first in small:1:17\n/,
+    /^x\/y\/pod, needs no fault and no step\n {4}6 of 1,000 trials; fixed at 95 % after 498 quiet trials; first in small:1:17\n/,
   )
   expect(out).toMatch(
     /example: 0 faults, 0 steps.* \(best of 2\): npx seatrial replay found\/corpus\/a\.scenario\.json/,

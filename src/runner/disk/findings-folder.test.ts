@@ -11,17 +11,19 @@ const folder = temporaryFolder({
   '.seatrial/old.test.ts': '',
   '.seatrial/corpus/a.scenario.json': '',
   '.seatrial/campaigns/1.jsonl': '',
+  '.seatrial/.gitignore':
+    '# Written by seatrial. Scenarios in corpus/ are worth committing; all else belongs to this machine.\n/*\n!/corpus/\n',
   'own/notes.md': '',
   'mine/.seatrial/.gitignore': 'mine\n',
 })
 afterAll(() => folder.remove())
 const at = (path: string) => join(folder.path, path)
 
-test('of .seatrial only the corpus is offered to git, from an older release too', () => {
+test('of .seatrial only the corpus and tests are offered to git, from an older release too', () => {
   execFileSync('git', ['init', '-q'], { cwd: folder.path })
   prepareFolder(at('.seatrial'))
   const untracked = execFileSync('git', ['status', '--porcelain', '-uall', '.seatrial'], { cwd: folder.path })
-  expect(untracked.toString()).toBe('?? .seatrial/corpus/a.scenario.json\n')
+  expect(untracked.toString()).toBe('?? .seatrial/corpus/a.scenario.json\n?? .seatrial/old.test.ts\n')
 })
 
 test("a folder of the user's own, and a .gitignore that is there, stay as they are; a new folder gets one", () => {

@@ -144,6 +144,7 @@ export class FaultSchedule {
     invariant(kind !== undefined, 'trial: every fault of a checked scenario has a kind', planned.step)
     invariant(planned.active === undefined, 'trial: a fault is injected once', planned.step)
     const { step } = planned
+    this.#cluster.calm.beginFault()
     const active = this.#of(step, 'it was injected', () => kind.inject(this.#cluster, step))
     planned.active = {
       heal: () => this.#of(step, 'it was healed', () => active.heal()),
@@ -155,6 +156,7 @@ export class FaultSchedule {
     if (planned.active === undefined || planned.healed) return
     planned.healed = true
     planned.active.heal()
+    this.#cluster.calm.endFault()
   }
 
   /** Runs a fault's own code. */

@@ -54,7 +54,7 @@ export class StepSequence {
     yield* this.#returned()
     const lastFaultMicros = Math.max(0, ...faults.map(({ atMicros }) => atMicros))
     // Invariants that are excused by `disturbed` are judged again only after the aftermath of a fault.
-    while (kernel.now <= lastFaultMicros || calm.disturbedSince(kernel.now)) yield
+    while (kernel.now <= lastFaultMicros || calm.isTroubled) yield
     yield* this.#settled()
   }
 

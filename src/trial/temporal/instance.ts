@@ -129,7 +129,7 @@ export class Instance implements Observation, AlarmTarget {
       case 'quiet':
         return watch.isQuiet
       case 'disturbed':
-        return watch.cluster.calm.disturbedSince(watch.now)
+        return watch.cluster.calm.isTroubled
     }
   }
 

@@ -69,7 +69,7 @@ export class Watch implements Claimant {
     }
     for (const type of compiled.factTypes)
       cluster.kernel.subscribe(type as FactType, (fact) => this.#onFact(untouchable(fact)))
-    if (compiled.asksForDisturbance) cluster.calm.onDisturbed(() => this.#observeAll())
+    if (compiled.asksForDisturbance) cluster.calm.onTroubled(() => this.#observeAll())
     if (compiled.customKinds.length > 0)
       cluster.truth.onChange('customresourcedefinitions', () => {
         if (this.#hasBegun) this.#look()
