@@ -8,6 +8,7 @@ import { clientsFor } from '../check/occasions/clients.ts'
 import type { Complaint } from '../check/reading/manifest.ts'
 import { MINUTE, SECOND } from '../kernel/index.ts'
 import type { KubeObject } from '../objects/index.ts'
+import { storedPaths } from '../runner/input/stored-paths.ts'
 import { assertAccepted, type ManifestSource, type ReadSubject, readSubject } from '../runner/input/subject.ts'
 import { SCENARIO_FORMAT, SCENARIO_VERSION, type Scenario, UserError } from '../trial/index.ts'
 
@@ -64,7 +65,10 @@ export function loadManifests(
         mend: 'name other files, or look at the program that printed the text',
       })
   }
-  return { objects: read.subject.objects, complaints: read.complaints, scenario: scenarioOf(read) }
+  // Commands and tests look for the files of a kept scenario from their own folder.
+  const absolute = read.source.paths.map((path) => resolve(folder, path))
+  const source = { ...read.source, paths: storedPaths(resolve(), absolute) }
+  return { objects: read.subject.objects, complaints: read.complaints, scenario: scenarioOf({ ...read, source }) }
 }
 
 function scenarioOf({ subject, source }: ReadSubject): Scenario {

@@ -2,9 +2,10 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import fc from 'fast-check'
 import { afterAll, expect, test } from 'vitest'
 import { standardRegistry } from '../standard-registry.ts'
-import { runScenario } from '../trial/index.ts'
+import { runScenario, type Scenario, ScenarioArbitrary } from '../trial/index.ts'
 import { loadManifests } from './index.ts'
 
 const WEB = 'fixtures/manifests/web.yaml'
@@ -68,4 +69,15 @@ test.each([
 
 test('a path that leads nowhere is always thrown', () => {
   expect(() => loadManifests('nowhere.yaml', { throws: false })).toThrow(/^nowhere\.yaml: there is no such file/)
+})
+
+test('the scenario remembers its files, and shrinking leaves its cluster and its objects alone', () => {
+  const { scenario } = loadManifests('web.yaml', { folder: 'fixtures/manifests' })
+  expect(scenario.manifests?.paths).toEqual([WEB])
+  const changed = (value: Scenario) =>
+    [...new ScenarioArbitrary(fc.constant(value), standardRegistry()).shrink(value, undefined)].filter(
+      ({ value: { topology, objects } }) => topology !== value.topology || objects !== value.objects,
+    )
+  expect(changed(scenario)).toEqual([])
+  expect(changed({ ...scenario, manifests: undefined })).not.toEqual([])
 })

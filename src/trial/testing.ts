@@ -3,6 +3,7 @@
  * tests and benchmarks of shrinking share: a scenario shrunk as a campaign does it, and the least that it could have become.
  */
 import fc from 'fast-check'
+import { Calm } from '../cluster/calm.ts'
 import type { Cluster, ClusterOptions } from '../cluster/index.ts'
 import { completeTopology } from '../cluster/topology.ts'
 import { Kernel, type Micros, type RunResult, SECOND } from '../kernel/index.ts'
@@ -57,6 +58,7 @@ export interface Tick {
 /** A kernel that notes a fact every second, and nothing else. */
 export class FakeCluster {
   readonly kernel: Kernel
+  readonly calm: Calm
   readonly topology: ClusterOptions['topology']
   readonly log: string[] = []
   quiet = true
@@ -67,6 +69,7 @@ export class FakeCluster {
       seed: options.seed,
       ...(options.maxSteps === undefined ? {} : { maxSteps: options.maxSteps }),
     })
+    this.calm = new Calm(this.kernel)
     this.kernel.schedule(SECOND, this, 1, 1)
   }
 
