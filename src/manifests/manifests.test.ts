@@ -76,7 +76,8 @@ test('the scenario remembers its files, and shrinking leaves its cluster and its
   expect(scenario.manifests?.paths).toEqual([WEB])
   const changed = (value: Scenario) =>
     [...new ScenarioArbitrary(fc.constant(value), standardRegistry()).shrink(value, undefined)].filter(
-      ({ value: { topology, objects } }) => topology !== value.topology || objects !== value.objects,
+      ({ value: { topology, objects, durationMicros } }) =>
+        topology !== value.topology || objects !== value.objects || durationMicros !== value.durationMicros,
     )
   expect(changed(scenario)).toEqual([])
   expect(changed({ ...scenario, manifests: undefined })).not.toEqual([])

@@ -44,6 +44,7 @@ export async function openScenario(
   const [, suite, seed] = (!isFile && /^([\w.-]+):(-?\d+)$/.exec(what)) || [what, what, flags.seed]
   if (seed !== undefined && suite !== undefined) return openSeed(io, suite, seed, flags)
   refuse(flags, OF_SEED, 'it goes with --seed')
+  if (Number(flags.workers) > 1) io.err('note: one scenario runs in one worker, whatever --workers says\n')
   const id = isFile ? undefined : parseTrialId(what)
   if (id !== undefined) return openTrial(io, what, id, flags)
   if (standardRegistry().suites.has(what) || (isFile && statSync(resolve(io.folder, what)).isDirectory()))
@@ -112,6 +113,7 @@ async function openKept(io: Io, name: string, found: Kept, flags: ScenarioFlags)
       where: '--manifests',
       mend: `leave it out; to try manifests as they are now: seatrial check ${flags.manifests.join(' ')}`,
     })
+  if (origin === undefined) refuse(flags, { asKept: '--as-kept' }, 'this scenario was not made of manifests')
   if (flags.asKept === true) refuse(flags, { manifests: '--manifests' }, '--as-kept reads no manifests')
   const renewal = flags.asKept === true ? undefined : await new TodaysManifests(io).renew(found, flags.manifests)
   if (renewal?.remark !== undefined)

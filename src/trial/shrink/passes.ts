@@ -180,10 +180,11 @@ function* shorterDurations(scenario: Scenario): Generator<Candidate> {
     ...scenario.faults.map((fault) => fault.atMicros),
     ...scenario.workload.map((step) => step.atMicros),
   )
+  // A sequence ends by itself. A user's pods would be judged before they are up, which no fix of theirs could cure.
+  const keepsLength = scenario.sequence !== undefined || scenario.manifests !== undefined
   for (const [level, extra] of [SECOND, 10 * SECOND, 30 * SECOND].entries()) {
     const durationMicros = Math.ceil((lastMoment + extra) / SECOND) * SECOND
-    // A sequence ends by itself.
-    if (durationMicros < scenario.durationMicros && scenario.sequence === undefined)
+    if (durationMicros < scenario.durationMicros && !keepsLength)
       yield { key: level, scenario: { ...scenario, durationMicros } }
   }
   for (let index = 0; index < scenario.faults.length; index++) {
