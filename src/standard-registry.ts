@@ -13,7 +13,7 @@ export function standardRegistry(): Registry {
   registerFaults(registry)
   registerDefects(registry)
   registerProperties(registry)
-  for (const claim of WORKLOAD_CLAIMS) registry.property(claim).families.set(claim.id, 'workloads')
+  for (const claim of WORKLOAD_CLAIMS) registry.findings.set(claim.id, claim)
   registerFindings(registry)
   registry.findings.set(APPLIED_OBJECTS_ARE_TAKEN, appliedObjectsAreTaken)
   registry.findings.set(OPERATOR_FINDING, operatorFinding)

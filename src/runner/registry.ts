@@ -4,6 +4,7 @@ import { existsSync } from 'node:fs'
 import { register } from 'node:module'
 import { relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { WORKLOAD_CLAIMS } from '../check/fuzz/claims/index.ts'
 import { standardRegistry } from '../standard-registry.ts'
 import { familyOf } from '../trial/scenario/choose-properties.ts'
 import type { Registry } from '../trial/scenario/registry.ts'
@@ -11,9 +12,14 @@ import { UserError } from '../trial/scenario/user-error.ts'
 import { boundAdded, knownOf } from './bounded.ts'
 import { type OwnModule, registerModule } from './register-module.ts'
 
-/** Returns the built-in registry with the additions of the modules. @throws UserError */
+/**
+ * Returns the registry of a command: the built-in one with the additions of the modules. The claims about workloads are among
+ * its properties, so that commands list and choose them.
+ * @throws UserError
+ */
 export async function loadRegistry(files: readonly string[] = []): Promise<Registry> {
   const registry = standardRegistry()
+  for (const claim of WORKLOAD_CLAIMS) registry.property(claim).families.set(claim.id, 'workloads')
   const known = knownOf(registry)
   for (const file of files) {
     assertModule(file)

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { standardRegistry } from '../standard-registry.ts'
 import { APPLIED_OBJECTS_ARE_TAKEN } from '../trial/index.ts'
 import { property, quiet } from '../trial/temporal/index.ts'
+import { loadRegistry } from './registry.ts'
 import { Selection } from './selection.ts'
 
-const plain = standardRegistry()
-const withOwn = standardRegistry().property(property({ id: 'mine', claim: 'c', formula: quiet }))
+const plain = await loadRegistry()
+const withOwn = (await loadRegistry()).property(property({ id: 'mine', claim: 'c', formula: quiet }))
 const LEADER = 'raft-one-leader-per-term'
 const PHASE = 'pod-phase-is-final'
 

@@ -170,7 +170,9 @@ class SampleCheck {
         gone,
         otherSetting: this.#other.families,
       },
-      ...{ harms: [...violations, ...this.#harms.values()], families: this.#families, used: this.#used },
+      harms: [...violations, ...this.#harms.values()],
+      families: this.#families,
+      used: this.#used,
     }
   }
 

@@ -194,7 +194,7 @@ export class Registry {
   readonly properties = new Map<string, PropertyDefinition>()
   /** The family of each built-in property, by id. */
   readonly families = new Map<string, Family>()
-  /** What `seatrial check` finds, as properties. Kept scenarios name them; lists and campaigns leave them out. */
+  /** Findings of `seatrial check` and claims about workloads, as properties. Kept scenarios name them; lists and campaigns leave them out. */
   readonly findings = new Map<string, PropertyDefinition>()
   readonly defects = new Map<string, Defect>()
   readonly suites = new Map<string, Suite>()

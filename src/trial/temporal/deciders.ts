@@ -23,7 +23,7 @@ export interface DecidingObject {
 
 /** Fields by which a predicate selects the objects that it is about. */
 const IDENTITY = /^(kind$|spec\.selector\b|metadata\.(name|namespace|uid|labels|ownerReferences)\b)/
-/** The search for a condition that is missing. The coming of other conditions is no news. */
+/** The search for a condition that is missing. Other conditions that appear are left out. */
 const SEARCH = /\bconditions\[\*\]\.type$/
 const DELETION = 'metadata.deletionTimestamp'
 const FIELDS_MAXIMUM = 3
