@@ -60,6 +60,17 @@ const WITHOUT_CLIENTS = {
   load: (id) => FOR_CLIENTS[relative(root, id)],
 }
 
+/** Modules that only users' own invariants need. The playground loads none. */
+const FOR_OWN_INVARIANTS = {
+  'src/report/writes/chain.ts': 'const none = () => {}; export { none as chainOfWrites, none as ownFindingOf }',
+  'src/trial/temporal/facts/index.ts': 'export const FACT_GROUPS = {}; export const assertFact = () => {}',
+}
+
+const WITHOUT_OWN_INVARIANTS = {
+  name: 'without-own-invariants',
+  load: (id) => FOR_OWN_INVARIANTS[relative(root, id)],
+}
+
 /** Texts that only lists and manuals show: each property has a paragraph of them, each finding, and each change of a release. */
 const WITHOUT_MANUAL = {
   name: 'without-manual',
@@ -94,7 +105,15 @@ async function bundle(input) {
     platform: 'browser',
     // Files of the simulator only define things: those that nothing uses can be dropped.
     treeshake: { moduleSideEffects: (id) => id === join(root, input) },
-    plugins: [WITHOUT_DRAWING, WITHOUT_COVERAGE, WITHOUT_CLIENTS, WITHOUT_MANUAL, WITH_FEW_YEARS, notices()],
+    plugins: [
+      WITHOUT_DRAWING,
+      WITHOUT_COVERAGE,
+      WITHOUT_CLIENTS,
+      WITHOUT_OWN_INVARIANTS,
+      WITHOUT_MANUAL,
+      WITH_FEW_YEARS,
+      notices(),
+    ],
     write: false,
     output: { format: 'iife', minify: true, comments: { legal: false, annotation: false, jsdoc: false } },
   })

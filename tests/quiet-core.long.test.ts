@@ -111,7 +111,7 @@ test('a bound that is too short for the loss of a node fails, and says since whe
   expect(result.violation?.message).toMatch(
     /^Deployment \S+: always "reconciled" was to come within 300 s after "quiet" at \d+:\d+\.\d+, by \d+:\d+\.\d+, and did not$/,
   )
-  expect(result.violation?.saw).toContain('status.observedGeneration')
+  expect(result.violation?.saw).toContain('status.availableReplicas: 3 -> 1, spec.replicas = 4')
 })
 
 test('the suite that draws cores loses hosts of every kind, and keeps what it needs', () => {

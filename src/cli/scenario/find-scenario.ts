@@ -15,6 +15,7 @@ import { propertiesFlags } from '../../runner/own-modules.ts'
 import type { Session } from '../../runner/session.ts'
 import {
   type About,
+  APPLIED_OBJECTS_ARE_TAKEN,
   type CorpusFolder,
   mistakesOf,
   nearest,
@@ -152,6 +153,9 @@ function checkedOf(session: Session, what: string, manifests: readonly string[] 
 /** Paths in a scenario whose value may be a name that a user's module registers. */
 const NAME_OF_ONES_OWN = /^\/(?:(?:properties|defects)\/\d+|faults\/\d+\/kind)$/
 
+/** First parts of signatures that Seatrial gives by itself, without a property or fault of the registry. */
+const UNREGISTERED = new Set(['determinism', 'harness', 'invariant', APPLIED_OBJECTS_ARE_TAKEN])
+
 /** All reasons why a scenario cannot run here. For an unknown name, also the flag that may be missing. */
 export function mistakesHere({ registry, propertiesFiles }: Session, { scenario, about }: Kept): ScenarioMistake[] {
   const mistakes = mistakesOf(scenario, registry)
@@ -163,9 +167,9 @@ export function mistakesHere({ registry, propertiesFiles }: Session, { scenario,
   })
   // A scenario that names no properties runs with all that there are, and would pass without the one that failed.
   const [failed = ''] = about?.signature?.split('/', 1) ?? []
-  const isMissing =
-    about?.propertiesFile !== undefined && registry.propertyNamed(failed) === undefined && !registry.faults.has(failed)
-  if (!isMissing || named.length > 0) return named
+  const isKnown =
+    registry.propertyNamed(failed) !== undefined || registry.faults.has(failed) || UNREGISTERED.has(failed)
+  if (about?.propertiesFile === undefined || isKnown || named.length > 0) return named
   return [
     {
       path: '/about/signature',

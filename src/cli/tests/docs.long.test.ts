@@ -108,7 +108,8 @@ function quickened({ words }: ShownCommand): string[] {
   const usual = words.includes('--resume') ? [] : (SHORTER[isSeed ? 'run' : command] ?? [])
   const shorter = usual.filter((word) => word !== '--no-advice' || !words.includes('--fix'))
   const own = words.filter((word, index) => !shorter.includes(word) && !shorter.includes(words[index - 1] ?? ''))
-  const scenario = `.seatrial/corpus/${entry}.scenario.json`
+  // A copy, because `corpus tell --name` renames the entry.
+  const scenario = `downloads/corpus/${entry}.scenario.json`
   return [...own, ...shorter].map((word) =>
     word
       .replace('<file>', scenario)

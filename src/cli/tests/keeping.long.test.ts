@@ -97,7 +97,7 @@ test('what was drawn is kept at once, and the shrunk form takes its place; it is
     `${flags} --trials 2 --junit ci/j.xml --sarif ci/s.sarif --summary ci/page.md --github`,
   )
   expect(status).toBe(1)
-  expect(err).toMatch(/^::error file=shrunk\/corpus\/mine-led-etcd-\S+\.scenario\.json,line=1,title=mine\/led\/etcd/m)
+  expect(err).toMatch(/^::error file=fails\.mjs,line=2,title=mine\/led\/etcd.*replay shrunk\/corpus\/mine-led-etcd-/m)
   const left = (name: string) => readFileSync(join(folder.path, 'ci', name), 'utf8')
   expect(left('j.xml')).toMatch(
     /<testcase classname="seatrial.properties" name="mine" time="0.000"><failure type="mine/,

@@ -84,7 +84,7 @@ test('a property that fails: status 1, a story, a scenario, and a test file for 
   const hash = /trace hash: ([0-9a-f]{16})/.exec(out)?.[1]
   expect(JSON.parse(again.out)).toMatchObject({ traceHash: hash, signature: 'mine/led/etcd' })
   const test = readFileSync(join(folder.path, 'found', found!.replace('.scenario.json', '.test.ts')), 'utf8')
-  expect(test).toMatch(/from 'seatrial\/vitest'\nimport register from '\.\.\/fails\.mjs'\n/)
+  expect(test).toMatch(/from 'seatrial\/vitest'\nimport \* as own from '\.\.\/fails\.mjs'\n/)
 })
 
 test("nothing that is left is picked up by a user's own Vitest or Jest, or by git, but for the corpus", async () => {

@@ -5,6 +5,7 @@
 import type { Cluster } from '../../cluster/index.ts'
 import { EventError, type FactType, guarded, InvariantError, type Micros } from '../../kernel/index.ts'
 import { FootprintCollector } from '../coverage/collector.ts'
+import { familyOf } from '../scenario/choose-properties.ts'
 import { withKinds } from '../scenario/kinds.ts'
 import { namesIn } from '../scenario/names-in.ts'
 import { scenarioIdOf } from '../scenario/parse.ts'
@@ -95,7 +96,8 @@ class Trial {
     const { maximumSteps = maximumStepsOf(scenario) } = options
     const properties = options.goesOn === true ? undefined : registry.propertiesFor(scenario.properties)
     const noted = scenario.notes === true ? registry.propertiesFor([]).filter((one) => !properties?.includes(one)) : []
-    this.#monitors = new Monitors(scenario, properties, { ...options, noted })
+    const isOwn = (id: string) => registry.properties.has(id) && familyOf(registry, id) === 'own'
+    this.#monitors = new Monitors(scenario, properties, { ...options, noted, isOwn })
     this.#play = (watchers) => play(scenario, registry, createCluster, watchers, { ...options, maximumSteps })
   }
 

@@ -1,7 +1,7 @@
 /**
  * Wraps the listeners that a property subscribes: each call is labelled with the property, and its arguments are frozen, so that
- * a property that changes them throws right there. Used to find out which property hangs or throws, and in the trials of a
- * campaign that are run a second time. It costs too much for all trials.
+ * a property that changes them throws right there. Users' properties are always wrapped. For the built-in ones that costs
+ * too much: they are wrapped to find out which one hangs or throws, and in the trials that are run a second time.
  */
 import type { Cluster } from '../../cluster/index.ts'
 

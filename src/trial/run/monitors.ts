@@ -23,6 +23,8 @@ export interface MonitorsOptions {
   readonly ignoresRefusals?: boolean
   /** Properties whose violations are only notes. Default: none. */
   readonly noted?: readonly PropertyDefinition[]
+  /** True for a user's property. Its listeners get frozen arguments in every trial. Default: for none. */
+  readonly isOwn?: (id: string) => boolean
 }
 
 export class Monitors implements Watcher {
@@ -33,6 +35,7 @@ export class Monitors implements Watcher {
   readonly #accepted = new Map<string, FoundViolation>()
   readonly #judges: boolean
   readonly #ignoresRefusals: boolean
+  readonly #isOwn: (id: string) => boolean
   readonly #monitors: { readonly id: string; readonly monitor: Monitor }[] = []
   readonly #reached = new Set<string>()
   readonly #seen = new Set<string>()
@@ -47,13 +50,14 @@ export class Monitors implements Watcher {
   constructor(
     scenario: Scenario,
     definitions: readonly PropertyDefinition[] | undefined,
-    { onActivity, onProperty, noted = [], ignoresRefusals = false }: MonitorsOptions = {},
+    { onActivity, onProperty, noted = [], ignoresRefusals = false, isOwn = () => false }: MonitorsOptions = {},
   ) {
     this.#scenario = scenario
     this.#judges = definitions !== undefined
     this.#definitions = definitions ?? []
     this.#ignoresRefusals = ignoresRefusals
     this.#noted = noted
+    this.#isOwn = isOwn
     this.#onActivity = onActivity
     this.#onState = onProperty
   }
@@ -193,10 +197,11 @@ export class Monitors implements Watcher {
   }
 
   /**
-   * Wraps the listeners that a property subscribes, so that each call is labelled with the property. Only if `onActivity` is set.
+   * Wraps the listeners that a property subscribes, so that each call is labelled with the property. A built-in property
+   * is wrapped only if `onActivity` is set.
    */
   #labelled<T>(cluster: Cluster, id: string, body: () => T): T {
-    if (this.#onActivity === undefined) return body()
+    if (this.#onActivity === undefined && !this.#isOwn(id)) return body()
     return withListenersWrapped(cluster, (listener) => this.#while(id, listener), body)
   }
 }

@@ -95,6 +95,7 @@ test('candidates come in the order of the house', () => {
     'schedule to the default order',
     'jitter to the mean',
     'times to round figures',
+    'steps one at a time',
   ])
 })
 
