@@ -9,7 +9,7 @@ import { temporaryFolder } from '../../runner/testing.ts'
 import { builtBefore, runMain } from './testing.ts'
 
 const built = builtBefore(beforeAll)
-const folder = temporaryFolder()
+const folder = temporaryFolder({ 'k8s/web.yaml': readFileSync('fixtures/manifests/web.yaml', 'utf8') })
 afterAll(folder.remove)
 
 const MANIFEST = 'fixtures/ci/job.yaml'
@@ -22,7 +22,7 @@ function pod(index: number): Promise<{ readonly status: number | null; readonly 
   const [script = ''] = container?.args ?? []
   const short = script
     .replaceAll('npx seatrial', `"${process.execPath}" "${built.file}"`)
-    .replace('--budget 2h', '--trials 2 --suites elections')
+    .replace('--budget 2h', '--trials 2')
     .replace('/findings/', `${folder.path}/`)
   const child = spawn(shell, [flag, short], {
     cwd: folder.path,

@@ -87,7 +87,7 @@ test('a trial of check: with the objects that were checked last, with files, and
   const named = await seatrial('replay check-rollout:1:0 --json --manifests web.yaml')
   expect(named.status).toBeLessThan(2)
   const file = await seatrial('replay .seatrial/corpus/first.scenario.json --manifests web.yaml')
-  expect(file.err).toMatch(/--manifests: a scenario file has its own objects/)
+  expect(file.err).toMatch(/--manifests: this scenario has its own objects and runs as it is/)
   const deployment = {
     ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web', namespace: 'default' } },
     spec: {
