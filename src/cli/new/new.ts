@@ -7,6 +7,7 @@ import { UserError } from '../../trial/scenario/user-error.ts'
 import { quoted } from '../scenario/quoted.ts'
 import type { Io } from '../terminal/io.ts'
 import { type Choice, chooseDraft, TEMPLATES } from './choose.ts'
+import { endingIn, inLanguage } from './language.ts'
 import { type Project, projectOf } from './project.ts'
 import { invariantText, testText } from './texts.ts'
 
@@ -31,15 +32,16 @@ export async function newCommand(io: Io, what: string, name: string, flags: NewF
       what: `"${name}" is a built-in property`,
       mend: `choose another name; "seatrial list properties ${name}" shows its claim`,
     })
-  const fileOf = (ending: string) => relative(io.folder, resolve(io.folder, flags.dir ?? '.', `${name}${ending}`))
-  const [invariant, test] = [fileOf('.ts'), fileOf('.test.ts')]
-  // The test imports the invariant as `.js`, so a file with that ending would take its place.
-  const taken = [invariant, test, fileOf('.js')].find((file) => existsSync(resolve(io.folder, file)))
+  const fileOf = (suffix: string) => relative(io.folder, resolve(io.folder, flags.dir ?? '.', `${name}${suffix}`))
+  const ending = endingIn(resolve(io.folder, flags.dir ?? '.'))
+  const [invariant, test] = [fileOf(ending), fileOf(`.test${ending}`)]
+  // A module of the same name in the other language would be mistaken for this one.
+  const taken = [invariant, test, fileOf('.js'), fileOf('.ts')].find((file) => existsSync(resolve(io.folder, file)))
   if (taken !== undefined)
     throw new UserError({ what: 'the file is there already', where: taken, mend: 'choose another name, or remove it' })
   const project = await projectOf(io, name, flags.manifests)
   const choice = chooseDraft(name, project?.workload)
-  writeTextAtomically(resolve(io.folder, invariant), invariantText(name, choice))
+  writeTextAtomically(resolve(io.folder, invariant), await inLanguage(ending, invariantText(name, choice)))
   writeTextAtomically(resolve(io.folder, test), testText(name, choice, project))
   const { claim, isSkeleton: skeleton } = choice
   const line = { type: 'new', invariant, test, claim, skeleton, manifests: project?.path }

@@ -1,10 +1,13 @@
 /** `seatrial new invariant` chooses its template by the name, and its workload from the project's manifests. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { Script } from 'node:vm'
 import { expect, onTestFinished, test } from 'vitest'
+import { invariantFiles } from '../../runner/input/invariants.ts'
 import { temporaryFolder } from '../../runner/testing.ts'
 import { chooseDraft, TEMPLATES } from '../new/choose.ts'
-import { exportOf } from '../new/texts.ts'
+import { inLanguage } from '../new/language.ts'
+import { exportOf, invariantText } from '../new/texts.ts'
 import { runMain } from './testing.ts'
 
 const WEB = readFileSync('fixtures/manifests/web.yaml', 'utf8')
@@ -55,7 +58,7 @@ async function made(files: Readonly<Record<string, string>>, ...words: readonly 
   const folder = temporaryFolder(files)
   onTestFinished(() => folder.remove())
   const ran = await runMain(['new', 'invariant', ...words], folder.path)
-  return { ...ran, read: (file: string) => readFileSync(join(folder.path, file), 'utf8') }
+  return { ...ran, path: folder.path, read: (file: string) => readFileSync(join(folder.path, file), 'utf8') }
 }
 
 test('with manifests, the invariant is about their workload and the commands and the test use them', async () => {
@@ -80,6 +83,32 @@ test('without manifests it suggests a few trials of a suite', async () => {
   const { out, read } = await made({ 'deploy/run.sh': 'true' }, 'no-restarts')
   expect(out).toContain('npx seatrial run small --trials 20 --properties no-restarts.ts\n')
   expect(read('no-restarts.test.ts')).toContain("suite: 'small'")
+})
+
+const MODULES = { 'package.json': '{ "type": "module" }' }
+
+test.each([
+  ['.js', MODULES],
+  ['.ts', { ...MODULES, 'tsconfig.json': '{}' }],
+  ['.ts', { 'package.json': '{}' }],
+])('it writes %s in a project of %j, and --properties finds that under any ending', async (ending, files) => {
+  const { out, path } = await made(files, 'two-zones', '--dir', 'rules', '--json')
+  expect(JSON.parse(out)).toMatchObject({
+    invariant: `rules/two-zones${ending}`,
+    test: `rules/two-zones.test${ending}`,
+  })
+  const properties = ['js', 'mjs', 'ts'].map((other) => `rules/two-zones.${other}`)
+  expect(invariantFiles(path, undefined, { properties })).toEqual([join(path, `rules/two-zones${ending}`)])
+})
+
+test('each template is JavaScript once its types are gone', async () => {
+  for (const { example } of TEMPLATES) {
+    const code = await inLanguage('.js', invariantText(example, chooseDraft(example, web)))
+    expect(
+      () => new Script(code.replace(/^import \{[\w, ]+\w \}.*$/m, '').replace(/^export /m, '')),
+      code,
+    ).not.toThrow()
+  }
 })
 
 test.each([

@@ -19,7 +19,7 @@ export function invariantFiles(
   { properties = [] }: InvariantFlags,
 ): string[] {
   const named = manifests === undefined ? [] : namedInSettings(folder, manifests)
-  return [...new Set([...properties.map((file) => resolve(folder, file)), ...named])]
+  return [...new Set([...properties.map((file) => moduleAt(resolve(folder, file))), ...named])]
 }
 
 function namedInSettings(folder: string, manifests: readonly string[]): string[] {
@@ -33,4 +33,10 @@ function namedInSettings(folder: string, manifests: readonly string[]): string[]
       mend: 'write the path from the folder of this file; "seatrial new invariant <name>" makes one',
     })
   })
+}
+
+/** As in an import of TypeScript, the ending need not be the file's own: `two-zones.js` finds `two-zones.ts`, and the reverse. */
+function moduleAt(path: string): string {
+  const siblings = ['.ts', '.js'].map((ending) => path.replace(/\.(?:m?js|ts)$/, ending))
+  return [path, ...siblings].find((one) => existsSync(one)) ?? path
 }
