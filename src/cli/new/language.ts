@@ -13,9 +13,11 @@ export function endingIn(folder: string): Ending {
   return dirname(folder) === folder ? '.ts' : endingIn(dirname(folder))
 }
 
+/** The annotations that templates have. A test compiles each template without them. */
+const TYPES =
+  / type Pod,|(?<=new Map)<[^>]+>|\??: (?:Iterable<Pod>|Pod(?:\[\])?|string|Record<string, string>)(?=[,)]| [={])/g
+
 /** The code of a template in that language. */
-export async function inLanguage(ending: Ending, code: string): Promise<string> {
-  if (ending === '.ts') return code
-  const { transform } = await import('sucrase')
-  return transform(code.replace(' type Pod,', ''), { transforms: ['typescript'], disableESTransforms: true }).code
+export function inLanguage(ending: Ending, code: string): string {
+  return ending === '.ts' ? code : code.replaceAll(TYPES, '')
 }

@@ -41,7 +41,7 @@ export async function newCommand(io: Io, what: string, name: string, flags: NewF
     throw new UserError({ what: 'the file is there already', where: taken, mend: 'choose another name, or remove it' })
   const project = await projectOf(io, name, flags.manifests)
   const choice = chooseDraft(name, project?.workload)
-  writeTextAtomically(resolve(io.folder, invariant), await inLanguage(ending, invariantText(name, choice)))
+  writeTextAtomically(resolve(io.folder, invariant), inLanguage(ending, invariantText(name, choice)))
   writeTextAtomically(resolve(io.folder, test), testText(name, choice, project))
   const { claim, isSkeleton: skeleton } = choice
   const line = { type: 'new', invariant, test, claim, skeleton, manifests: project?.path }

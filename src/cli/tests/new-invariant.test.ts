@@ -101,9 +101,10 @@ test.each([
   expect(invariantFiles(path, undefined, { properties })).toEqual([join(path, `rules/two-zones${ending}`)])
 })
 
-test('each template is JavaScript once its types are gone', async () => {
+test('each template is JavaScript once its types are gone', () => {
   for (const { example } of TEMPLATES) {
-    const code = await inLanguage('.js', invariantText(example, chooseDraft(example, web)))
+    const code = inLanguage('.js', invariantText(example, chooseDraft(example, web)))
+    expect(code).not.toContain('type Pod')
     expect(
       () => new Script(code.replace(/^import \{[\w, ]+\w \}.*$/m, '').replace(/^export /m, '')),
       code,
