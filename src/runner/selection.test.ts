@@ -1,4 +1,4 @@
-/** Which properties a run judges, by `--only`, `--except` and `--properties`. */
+/** Tests the choice of properties by `--only`, `--except` and `--properties`. */
 import { expect, test } from 'vitest'
 import { APPLIED_OBJECTS_ARE_TAKEN } from '../trial/index.ts'
 import { property, quiet } from '../trial/temporal/index.ts'

@@ -1,4 +1,4 @@
-/** What a campaign tells as a note, and what that does to its exit status. */
+/** Tests the notes of a campaign and their effect on its exit status. */
 import { expect, test } from 'vitest'
 import type { TrialResult } from '../../trial/index.ts'
 import { judgeOf } from './notes.ts'
